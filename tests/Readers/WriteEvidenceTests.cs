@@ -63,7 +63,7 @@ public sealed class WriteEvidenceTests : IDisposable
     public void A_column_of_measurements_does_not_name_series()
     {
         var path = ByMinute("time,Disk read MB/s,Disk write MB/s", Enumerable.Range(0, 12).Select(row => $"{row % 4},1"));
-        Assert.Equal(12 * 60, (double)Json("--outage 1min --writes", path)["writes"]!["span_s"]!);
+        Assert.Equal(12 * 60, (double)JsonOf("--outage 1min --writes", path)["writes"]!["span_s"]!);
     }
 
     private string ByMinute(string header, IEnumerable<string> cells, params string[] lastLines)

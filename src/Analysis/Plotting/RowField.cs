@@ -10,22 +10,6 @@ namespace WalSweep.Analysis.Plotting;
 /// <summary>A column of the rows as a plot uses it: with a label, a unit, and the parameter that it stores, if any.</summary>
 internal sealed record RowField(RowColumn Column, ParameterDefinition? Parameter)
 {
-    private static readonly Dictionary<RowColumn, string> _labels = new()
-    {
-        [RowColumns.OutageTotalS] = "total outage",
-        [RowColumns.RecoveryS] = "first recovery",
-        [RowColumns.HoldS] = "promotion hold",
-        [RowColumns.WorstRecoveryS] = "longest recovery",
-        [RowColumns.BestRecoveryS] = "fastest possible recovery",
-        [RowColumns.CatchupTimeS] = "time in catch-ups",
-        [RowColumns.RebuildTimeS] = "time in rebuilds",
-        [RowColumns.BlockedS] = "time with writes stalled",
-        [RowColumns.UnavailableS] = "time without a primary",
-        [RowColumns.ExposedS] = "time under-replicated",
-        [RowColumns.WalPeakBytes] = Measure.PeakWal.Heading,
-        [RowColumns.WalPinnedByteS] = "WAL kept over time",
-    };
-
     /// <summary>NULL is NaN, and "never" is ∞.</summary>
     internal TrialValue Value { get; } = ValueOf(Column);
 
@@ -50,7 +34,7 @@ internal sealed record RowField(RowColumn Column, ParameterDefinition? Parameter
     };
 
     internal string Label => Parameter is null
-        ? Derived?.Label ?? _labels.GetValueOrDefault(Column, Column.Name.Replace('_', ' '))
+        ? Derived?.Label ?? ColumnLabels.Of(Column) ?? Column.Name.Replace('_', ' ')
         : SettingNames.Of(Parameter).Replace(" bytes", " size", StringComparison.Ordinal);
 
     /// <summary>The words for 0, 1, …; null if its values are numbers.</summary>

@@ -16,19 +16,19 @@ internal sealed class WhyVerb() : Verb("why", "walsweep why boundaries v1_5 not_
 
     public override bool TakesSweepId => true;
 
-    private static string Events => string.Join(", ", BadEvent.All.Select(one => one.Name));
+    private static string Events => string.Join(", ", BadEvent.Names);
 
     public override Command Build(Streams streams)
     {
         var config = new ConfigArguments(SweepArguments.Config()) { HasCount = false, HasProtocols = false };
         var version = OptionalArgument("VERSION", "A version or a variant. [default: v2]");
-        var badEvent = OptionalArgument("EVENT", $"One of {Events}. Without it, all are listed briefly.");
+        var badEvent = OptionalArgument("EVENT", $"One of {Events}. Without it, the first six are listed briefly.");
         var than = TextOption("--than", "VERSION", "Counts only what this version avoids. [default for slower and the list: v1_5]");
         var (folder, threads) =
             (SweepArguments.Out("Writes the examples, their timelines and a chart of the effects here."), SweepArguments.Threads());
         version.CompletionSources.Add(Suggestions.Versions);
         than.CompletionSources.Add(Suggestions.Versions);
-        badEvent.CompletionSources.Add([.. BadEvent.All.Select(one => one.Name)]);
+        badEvent.CompletionSources.Add(BadEvent.Names);
         var command =
             new Command(Name, "Finds where a version fails, which parameters matter, and the smallest examples.") { than, folder, threads };
         config.AddTo(command);

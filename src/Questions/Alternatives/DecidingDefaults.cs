@@ -4,6 +4,7 @@ using WalSweep.Analysis.Studies;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
+using static WalSweep.Analysis.Trials.Margins;
 
 namespace WalSweep.Questions.Alternatives;
 
@@ -20,10 +21,6 @@ internal sealed record DefaultNotice(string Text, string Purpose = "", params st
 internal sealed class DecidingDefaults(SweepConfig sweep, ComparisonQuestion question, CancellationToken stop)
 {
     private const int _mostScenarios = 2_048, _mostHalvings = 12;
-    private const double _clearShare = 0.2, _clearFactor = 2, _clearTimeS = 10;
-
-    /// <summary>The ratio of two values' recovery times from which one clearly leads, and up to which it does not.</summary>
-    private const double _clearLead = 1.25, _noLead = 1.1;
 
     /// <summary>Streaming is tried if at least this share does not recover.</summary>
     private const double _leastStrandedShare = 0.01;
@@ -58,9 +55,9 @@ internal sealed class DecidingDefaults(SweepConfig sweep, ComparisonQuestion que
     /// <summary>A mean that is left out counts as no change.</summary>
     private static bool DifferClearly(ComparedRow one, ComparedRow other)
     {
-        static bool IsFarLonger(double timeS, double thanS) => timeS >= _clearFactor * thanS && timeS - thanS >= _clearTimeS;
+        static bool IsFarLonger(double timeS, double thanS) => timeS >= OfDefaults.Times * thanS && timeS - thanS >= OfDefaults.LeastS;
         static bool AreFarApart(double oneS, double otherS) => IsFarLonger(oneS, otherS) || IsFarLonger(otherS, oneS);
-        return _shares.Any(share => Math.Abs(one[share] - other[share]) >= _clearShare)
+        return _shares.Any(share => Math.Abs(one[share] - other[share]) >= OfDefaults.Share)
             || _times.Any(time => AreFarApart(one[time], other[time]));
     }
 
@@ -69,8 +66,8 @@ internal sealed class DecidingDefaults(SweepConfig sweep, ComparisonQuestion que
     {
         static double MeanS(ComparedRow row) => row[Measure.MeanRecovery];
         bool HidesLead(int row, int rival) => lifted[row].Version == lifted[rival].Version
-            && MeanS(lifted[rival]) >= Math.Max(_clearLead * MeanS(lifted[row]), MeanS(lifted[row]) + _clearTimeS)
-            && MeanS(withDefaults[rival]) <= _noLead * MeanS(withDefaults[row]);
+            && MeanS(lifted[rival]) >= Math.Max(OfDefaults.TimesOfEdge * MeanS(lifted[row]), MeanS(lifted[row]) + OfDefaults.LeastS)
+            && MeanS(withDefaults[rival]) <= LimitOf(MeanS(withDefaults[row]));
         var rows = Enumerable.Range(0, lifted.Count);
         var changed = rows.Where(row => DifferClearly(lifted[row], withDefaults[row]) || rows.Any(rival => HidesLead(row, rival)));
         return [.. changed.Select(row => lifted[row].Version).Distinct()];
@@ -131,7 +128,7 @@ internal sealed class DecidingDefaults(SweepConfig sweep, ComparisonQuestion que
         foreach (var budget in Allowance.Budgets.Where(IsSetByDefault))
         {
             // A timer can hide a budget. And if the copy after an aborted replay fails, the row states the copy's reason.
-            bool IsSuspect(ComparedRow row) => row.Result[Measure.NotRecovered] >= _clearShare
+            bool IsSuspect(ComparedRow row) => row.Result[Measure.NotRecovered] >= OfDefaults.Share
                 || row.Result.CommonestReason == budget.Reason || row.Result.CommonestReason == Cause.ReservationExpired;
             var (suspects, lift) = (asGiven.FindAll(IsSuspect), Lift.Of(budget));
             List<Lift> timers = [.. _timers.Where(timer => CanTry(timer, suspects))];
@@ -162,7 +159,8 @@ internal sealed class DecidingDefaults(SweepConfig sweep, ComparisonQuestion que
     {
         static double Stranded(ComparedRow row) => row.Result[Measure.NotRecovered];
         var stranding = CanTry(_streaming, asGiven) ? asGiven.FindAll(row => Stranded(row) >= _leastStrandedShare) : [];
-        var helped = Simulate(stranding, [_streaming]).Where((row, index) => _clearFactor * Stranded(row) <= Stranded(stranding[index]));
+        var helped = Simulate(stranding, [_streaming])
+            .Where((row, index) => OfDefaults.Times * Stranded(row) <= Stranded(stranding[index]));
         var versions = helped.Select(row => row.Version.Label).Distinct().ToList();
         if (versions.Count > 0)
         {

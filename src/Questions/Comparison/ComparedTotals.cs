@@ -2,19 +2,17 @@ using System.Runtime.CompilerServices;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
+using WalSweep.Questions.Alternatives;
 
 namespace WalSweep.Questions.Comparison;
 
-/// <summary>The measures of <c>--compare</c> for one side of a change. The means cover the scenarios that both sides recover.</summary>
+/// <summary>The measures of <c>--compare</c> for one side of a change.</summary>
 internal sealed class ComparedTotals
 {
-    private static readonly Measure[] _measures =
-    [
-        Measure.Lost, Measure.NotRecovered, Measure.Rebuilt, Measure.Failover, Measure.MeanStall, Measure.MeanRecovery, Measure.RecoveryP99,
-        Measure.MeanSent, Measure.PeakWal,
-    ];
+    private readonly Tally _tally = new(Measures);
 
-    private readonly Tally _tally = new(_measures);
+    /// <summary>In the order of the columns of <c>--compare</c>.</summary>
+    public static Measure[] Measures { get; } = [.. ComparedColumn.All.Concat(ComparedColumn.OfFile).Select(column => column.Shown)];
 
     public long RecoveredByBoth => _tally[Measure.MeanRecovery].Trials[0];
 
@@ -29,53 +27,53 @@ internal sealed class ComparedTotals
             { "first", names.Before, measure => ReportCell.Of(before.TextOf(measure)) },
             { "second", names.After, measure => ReportCell.Of(after.TextOf(measure)) },
         };
-        return columns.Of("measures", caption, _measures.Where(measure => before[measure] + after[measure] > 0));
+        return columns.Of("measures", caption, Measures.Where(measure => before[measure] + after[measure] > 0));
     }
 
     public string MeansNote() => RecoveredByBoth == 0
         ? "There are no means, because no scenario recovers on both sides."
-        : $"Means cover the {NumberText.Counted(RecoveredByBoth, "scenario")} that both sides recover.";
+        : $"Means cover the {NumberText.Counted(RecoveredByBoth, "scenario")} that both sides recover. So does the longest stall.";
 
     /// <summary>Adds a block of trials, which must be small enough for the stack.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public void Add(TrialColumn own, TrialColumn other, int first, int count)
     {
-        Span<double> everySlowestS = stackalloc double[count], walBytes = stackalloc double[count];
-        Span<double> slowestS = stackalloc double[count], withoutWritesS = stackalloc double[count], sentBytes = stackalloc double[count];
-        var (recovered, lost, stranded, rebuilt, failedOver) = (0, 0, 0, 0, 0);
-        for (var index = 0; index < count; index++)
+        Span<int> recovered = stackalloc int[count];
+        recovered = recovered[..FindRecoveredByBoth(own, other, first, recovered)];
+        Span<double> buffer = stackalloc double[recovered.Length];
+        foreach (var measure in Measures)
         {
-            ref readonly var trial = ref own[first + index];
-            lost += (trial.Marks & Marks.LostWrites) != 0 ? 1 : 0;
-            stranded += (trial.Marks & Marks.NotRecovered) != 0 ? 1 : 0;
-            rebuilt += trial.HasRebuild ? 1 : 0;
-            failedOver += trial.HasFailover ? 1 : 0;
-            (everySlowestS[index], walBytes[index]) = (trial.SlowestS, trial.WalPeakBytes);
-            if (StoredTrial.BothRecover(in trial, in other[first + index]))
-            {
-                (slowestS[recovered], withoutWritesS[recovered]) = (trial.SlowestS, trial.WithoutWritesS);
-                sentBytes[recovered] = trial.SentBytes;
-                recovered++;
-            }
-        }
+            var values = own.ValuesOf(measure).Slice(first, count);
 
-        AddShare(Measure.Lost, lost, count);
-        AddShare(Measure.NotRecovered, stranded, count);
-        AddShare(Measure.Rebuilt, rebuilt, count);
-        AddShare(Measure.Failover, failedOver, count);
-        _tally[Measure.RecoveryP99].Add(everySlowestS, group: 0);
-        _tally[Measure.PeakWal].Add(walBytes, group: 0);
-        _tally[Measure.MeanRecovery].Add(slowestS[..recovered], group: 0);
-        _tally[Measure.MeanStall].Add(withoutWritesS[..recovered], group: 0);
-        _tally[Measure.MeanSent].Add(sentBytes[..recovered], group: 0);
+            // A measure that can be voided grows with the horizon, unless replicas recover.
+            _tally[measure].Add(measure.VoidedBy is null ? values : Gather(values, recovered, buffer), group: 0);
+        }
     }
 
     public void Merge(ComparedTotals other) => _tally.Merge(other._tally);
 
-    private void AddShare(Measure share, int count, int trials)
+    /// <summary>Writes the places of those trials within the block, and returns how many there are.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private static int FindRecoveredByBoth(TrialColumn own, TrialColumn other, int first, Span<int> places)
     {
-        _tally[share].Counts[0] += count;
-        _tally[share].Trials[0] += trials;
+        var found = 0;
+        for (var index = 0; index < places.Length; index++)
+        {
+            places[found] = index;
+            found += StoredTrial.BothRecover(in own[first + index], in other[first + index]) ? 1 : 0;
+        }
+
+        return found;
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private static ReadOnlySpan<double> Gather(ReadOnlySpan<double> values, scoped ReadOnlySpan<int> places, Span<double> gathered)
+    {
+        for (var index = 0; index < places.Length; index++)
+        {
+            gathered[index] = values[places[index]];
+        }
+
+        return gathered;
     }
 
     /// <summary>The p99 comes from a histogram, which knows only two digits. That of <c>--compare</c> is exact.</summary>

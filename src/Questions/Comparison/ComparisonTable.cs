@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Text;
 using WalSweep.Questions.Timeline;
 using WalSweep.Sweep.Rows;
@@ -72,6 +73,7 @@ internal sealed record ComparisonGroup(string Question, IReadOnlyList<RowColumn>
             [RowColumns.NeedlessRebuild, RowColumns.BestRecoveryS]),
     ];
 
+    /// <summary>For the columns that have no label.</summary>
     private static readonly Dictionary<RowColumn, string> _meanings = new()
     {
         [RowColumns.CommittedSafe] = "nothing acknowledged is lost",
@@ -79,9 +81,6 @@ internal sealed record ComparisonGroup(string Question, IReadOnlyList<RowColumn>
         [RowColumns.LineageClean] = "no dropped entry came back",
         [RowColumns.LeakedEntries] = "dropped entries now back",
         [RowColumns.Ended] = "how the trial ended",
-        [RowColumns.RecoveryS] = "first recovery",
-        [RowColumns.HoldS] = "its part in PromotionHold",
-        [RowColumns.WorstRecoveryS] = "longest recovery",
         [RowColumns.Path] = "how the first replica recovered",
         [RowColumns.BacklogEntries] = "entries the replica missed",
         [RowColumns.Catchups] = "catch-ups begun",
@@ -90,14 +89,6 @@ internal sealed record ComparisonGroup(string Question, IReadOnlyList<RowColumn>
         [RowColumns.Explicit] = "every step by a rule",
         [RowColumns.Reason] = "what decided the first recovery",
         [RowColumns.NeedlessRebuild] = "catching up was faster",
-        [RowColumns.BestRecoveryS] = "fastest for its retention",
-        [RowColumns.CatchupTimeS] = "time catching up",
-        [RowColumns.RebuildTimeS] = "time rebuilding",
-        [RowColumns.BlockedS] = "writes blocked",
-        [RowColumns.UnavailableS] = "no primary serves",
-        [RowColumns.ExposedS] = "fewer copies than promised",
-        [RowColumns.WalPeakBytes] = "peak WAL",
-        [RowColumns.WalPinnedByteS] = "WAL pinned × time",
         [RowColumns.TransferredBytes] = "replayed and copied",
         [RowColumns.Reconnects] = "handshakes",
         [RowColumns.StaleAddressRetries] = "probes of an old address",
@@ -119,5 +110,5 @@ internal sealed record ComparisonGroup(string Question, IReadOnlyList<RowColumn>
         : [];
 
     /// <summary>What a column means, in a few words.</summary>
-    public static string MeaningOf(RowColumn column) => _meanings[column];
+    public static string MeaningOf(RowColumn column) => ColumnLabels.Of(column) ?? _meanings[column];
 }

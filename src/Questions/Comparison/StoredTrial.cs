@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Questions.Comparison;
@@ -6,23 +7,18 @@ namespace WalSweep.Questions.Comparison;
 /// <summary>What <c>diff</c> keeps of a row. The catalogue of measures defines each value.</summary>
 internal struct StoredTrial
 {
-    /// <summary><see cref="Analysis.Measures.TrialValues.FirstOrNeverS"/>.</summary>
+    /// <summary><see cref="TrialValues.FirstOrNeverS"/>.</summary>
     public double RecoveryS;
 
-    /// <summary><see cref="Analysis.Measures.TrialValues.SlowestS"/>.</summary>
+    /// <summary><see cref="TrialValues.SlowestS"/>.</summary>
     public double SlowestS;
     public double WithoutWritesS;
-    public double SentBytes;
-    public double WalPeakBytes;
-
     /// <summary>Single precision saves memory, and is enough for a comparison with a margin.</summary>
     public float LostEntries, ReturnedEntries;
     public int Rebuilds;
 
     /// <summary>The marks that need no second trial.</summary>
     public Marks Marks;
-    public bool HasRebuild, HasFailover;
-
     /// <summary>If so, <see cref="WithoutWritesS"/> is only a lower bound, so no other pause counts as longer.</summary>
     public bool MayBeStuck;
 
@@ -54,16 +50,32 @@ internal struct StoredTrial
         return (lost | returned | rebuilt) & ~gained;
     }
 
-    private static bool HasGrown(double oldEntries, double entries) => Margins.IsMoreOften(entries, oldEntries);
+    private static bool HasGrown(double oldEntries, double entries) => Margins.IsMore(entries, oldEntries);
+}
+
+/// <summary>What <c>diff</c> keeps of one version's rows in a part.</summary>
+internal sealed class VersionRows(long count)
+{
+    /// <summary>Several measures can be statistics of one value.</summary>
+    private static readonly TrialValue[] _measured = [.. ComparedTotals.Measures.Select(measure => measure.Value!).Distinct()];
+
+    public static int BytesPerTrial => Unsafe.SizeOf<StoredTrial>() + (_measured.Length * sizeof(double));
+
+    public StoredTrial[] Trials { get; } = new StoredTrial[count];
+
+    public Dictionary<TrialValue, double[]> Values { get; } = _measured.ToDictionary(value => value, _ => new double[count]);
 }
 
 /// <summary>One version's trials in consecutive stored scenarios.</summary>
-internal readonly ref struct TrialColumn(ReadOnlySpan<StoredTrial> trials, ReadOnlySpan<ulong> hashes, int step)
+internal readonly ref struct TrialColumn(VersionRows rows, int first, ReadOnlySpan<ulong> hashes, int step)
 {
-    private readonly ReadOnlySpan<StoredTrial> _trials = trials;
+    private readonly ReadOnlySpan<StoredTrial> _trials = rows.Trials.AsSpan(first);
     private readonly ReadOnlySpan<ulong> _hashes = hashes;
 
     public ref readonly StoredTrial this[int index] => ref _trials[index];
+
+    /// <summary>Each trial's value of one of <see cref="ComparedTotals.Measures"/>.</summary>
+    public ReadOnlySpan<double> ValuesOf(Measure measure) => rows.Values[measure.Value!].AsSpan(first);
 
     /// <summary>The trial's <see cref="OutcomeHash"/>, if its part was loaded with hashes.</summary>
     public ulong HashAt(int index) => _hashes[index * step];

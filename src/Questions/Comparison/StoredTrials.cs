@@ -24,25 +24,24 @@ internal sealed class StoredTrials(StoredParts sweep, RowScan scan, RowColumn[] 
 
     private static readonly RowColumn[] _columns =
     [
-        RowColumns.Ended, RowColumns.Path, RowColumns.Explicit,
-        RowColumns.LostEntries, RowColumns.LeakedEntries,
-        RowColumns.RecoveryS, RowColumns.WorstRecoveryS,
-        RowColumns.BlockedS, RowColumns.UnavailableS,
-        RowColumns.TransferredBytes, RowColumns.WalPeakBytes,
-        RowColumns.Rebuilds, RowColumns.Promotions,
+        .. ComparedTotals.Measures.SelectMany(measure => measure.Value!.Columns).Union(
+        [
+            RowColumns.Ended, RowColumns.Path, RowColumns.Explicit, RowColumns.LostEntries, RowColumns.LeakedEntries, RowColumns.RecoveryS,
+            RowColumns.WorstRecoveryS, RowColumns.BlockedS, RowColumns.UnavailableS, RowColumns.Rebuilds,
+        ]),
     ];
 
     private readonly ScanFile _reader = new(scan, _columns) { ChecksAllColumns = true };
     private readonly ScanFile _hashingReader = new(scan, [.. _columns.Union(outcomes)]) { ChecksAllColumns = true };
     private readonly RowBlock _block = new(_columns);
     private readonly List<ProtocolVersion> _all = [.. sweep.Config.Protocols];
-    private StoredTrial[][] _trials = [];
+    private VersionRows[] _trials = [];
     private ulong[] _hashes = [];
     private bool _hasHashes;
     private int _part = -1, _rows;
 
     /// <summary>The memory that the sweep's largest part takes.</summary>
-    public static long BytesFor(StoredParts sweep) => sweep.Parts.Max(part => part.Rows) * (Unsafe.SizeOf<StoredTrial>() + sizeof(ulong));
+    public static long BytesFor(StoredParts sweep) => sweep.Parts.Max(part => part.Rows) * (VersionRows.BytesPerTrial + sizeof(ulong));
 
     /// <summary>Opens the first part, which every other must match.</summary>
     public static RowScan Open(StoredParts sweep)
@@ -65,7 +64,7 @@ internal sealed class StoredTrials(StoredParts sweep, RowScan scan, RowColumn[] 
         var receipt = sweep.Parts[part];
         if (_hashes.Length < receipt.Rows)
         {
-            _trials = [.. _all.Select(version => new StoredTrial[versions.Contains(version) ? receipt.Rows / _all.Count : 0])];
+            _trials = [.. _all.Select(version => new VersionRows(versions.Contains(version) ? receipt.Rows / _all.Count : 0))];
             _hashes = new ulong[receipt.Rows];
         }
 
@@ -84,7 +83,7 @@ internal sealed class StoredTrials(StoredParts sweep, RowScan scan, RowColumn[] 
     {
         var storedBefore = (int)((range.FirstScenario - sweep.Parts[_part].FirstScenario) / range.Step);
         var place = _all.IndexOf(version);
-        return new(_trials[place].AsSpan(storedBefore), _hasHashes ? _hashes.AsSpan((storedBefore * _all.Count) + place) : [], _all.Count);
+        return new(_trials[place], storedBefore, _hasHashes ? _hashes.AsSpan((storedBefore * _all.Count) + place) : [], _all.Count);
     }
 
     public void Take(RowCursor batch)
@@ -101,8 +100,7 @@ internal sealed class StoredTrials(StoredParts sweep, RowScan scan, RowColumn[] 
             {
                 var place = _all.IndexOf(version);
                 _block.MoveTo(batch, (first * _all.Count) + place, Math.Min(_scenariosAtOnce, scenarios - first), step: _all.Count);
-                KeepNumbers(_trials[place].AsSpan(stored + first, _block.Count));
-                KeepFlags(_trials[place].AsSpan(stored + first, _block.Count));
+                Keep(_trials[place], stored + first);
             }
         }
 
@@ -114,18 +112,26 @@ internal sealed class StoredTrials(StoredParts sweep, RowScan scan, RowColumn[] 
         _rows += batch.RowCount;
     }
 
+    private void Keep(VersionRows rows, int first)
+    {
+        KeepNumbers(rows.Trials.AsSpan(first, _block.Count));
+        KeepFlags(rows.Trials.AsSpan(first, _block.Count));
+        foreach (var (value, kept) in rows.Values)
+        {
+            _block[value].CopyTo(kept.AsSpan(first));
+        }
+    }
+
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void KeepNumbers(Span<StoredTrial> trials)
     {
         ReadOnlySpan<double> recoveryS = _block[TrialValues.FirstOrNeverS], slowestS = _block[TrialValues.SlowestS];
         ReadOnlySpan<double> withoutWritesS = _block[TrialValues.WithoutWritesS], rebuilds = _block[TrialValues.Rebuilds];
-        ReadOnlySpan<double> sentBytes = _block[TrialValues.SentBytes], walBytes = _block[TrialValues.WalPeakBytes];
         ReadOnlySpan<double> lost = _block[TrialValues.LostEntries], returned = _block[TrialValues.LeakedEntries];
         for (var row = 0; row < trials.Length; row++)
         {
             ref var trial = ref trials[row];
             (trial.RecoveryS, trial.SlowestS, trial.WithoutWritesS) = (recoveryS[row], slowestS[row], withoutWritesS[row]);
-            (trial.SentBytes, trial.WalPeakBytes) = (sentBytes[row], walBytes[row]);
             (trial.LostEntries, trial.ReturnedEntries) = ((float)lost[row], (float)returned[row]);
             trial.Rebuilds = double.ConvertToIntegerNative<int>(rebuilds[row]);
         }
@@ -136,12 +142,11 @@ internal sealed class StoredTrials(StoredParts sweep, RowScan scan, RowColumn[] 
     {
         ReadOnlySpan<double> lost = _block[Measure.Lost.Value!], returned = _block[Measure.Leaked.Value!];
         ReadOnlySpan<double> stranded = _block[Measure.NotRecovered.Value!], rebuiltFirst = _block[Measure.FirstRebuilt.Value!];
-        ReadOnlySpan<double> rebuilt = _block[Measure.Rebuilt.Value!], failover = _block[Measure.Failover.Value!];
         ReadOnlySpan<double> accidental = _block[Measure.NotExplicit.Value!], mayBeStuck = _block[_mayBeStuck];
         for (var row = 0; row < trials.Length; row++)
         {
             ref var trial = ref trials[row];
-            (trial.HasRebuild, trial.HasFailover, trial.MayBeStuck) = (rebuilt[row] > 0, failover[row] > 0, mayBeStuck[row] > 0);
+            trial.MayBeStuck = mayBeStuck[row] > 0;
             trial.Marks = If(lost[row], Marks.LostWrites) | If(returned[row], Marks.ReturnedWrites) | If(stranded[row], Marks.NotRecovered)
                 | If(rebuiltFirst[row], Marks.Rebuilt) | If(accidental[row], Marks.Accidental);
         }

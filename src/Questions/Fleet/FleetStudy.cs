@@ -1,6 +1,5 @@
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
-using WalSweep.Analysis.Studies;
 using WalSweep.Analysis.Trials;
 using WalSweep.Questions.Alternatives;
 using WalSweep.Questions.Goals;

@@ -2,6 +2,7 @@ using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Studies;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
+using static WalSweep.Analysis.Trials.Margins.OfDefaults;
 
 namespace WalSweep.Questions.Goals;
 
@@ -12,9 +13,6 @@ namespace WalSweep.Questions.Goals;
 /// <param name="own">The finished search of a version.</param>
 internal sealed class GoalChanges(GoalSearch own)
 {
-    /// <summary>Limits decide an edge if it moves by more than this factor without them.</summary>
-    private const double _clearFactor = 1.25;
-
     /// <summary>The list of changes takes these to their extremes, so a row narrows them.</summary>
     private static readonly ParameterDefinition[] _sizes = [VolumeParameters.RetentionBytes, VolumeParameters.WalCapacityBytes];
 
@@ -91,7 +89,7 @@ internal sealed class GoalChanges(GoalSearch own)
     }
 
     private bool IsFar(SettingChange value) => !own.Ranges.Exists(range =>
-        _clearFactor * value.Number >= own.Values[range.First].Number && value.Number <= _clearFactor * own.Values[range.Last].Number);
+        TimesOfEdge * value.Number >= own.Values[range.First].Number && value.Number <= TimesOfEdge * own.Values[range.Last].Number);
 
     private bool SeemsToMeet(List<Change> changes, SettingChange? value, List<ICondition> conditions) =>
         _list.Allows(value is null ? changes : [.. changes, value]) && TrialsWith(changes).Meets(value, conditions, GoalTrials.Scan);

@@ -14,9 +14,6 @@ internal static class RouteFigure
     private const double _labelPx = 216, _columnPx = 96, _markPx = 4;
     private const string _better = DeckStyles.Blue;
 
-    /// <summary>A bar that moves by less is drawn as unchanged.</summary>
-    private const double _clearly = 1.1;
-
     internal static Figure Of(RulesAnswer answer)
     {
         var rows = Enumerable.Range(0, answer.Rows.Count).Select(index => RowOf(answer, index));
@@ -84,7 +81,7 @@ internal static class RouteFigure
         var (row, measure) = (answer.Rows[index], column.Measure);
         var (value, before) = (row.Sample[measure], answer.Rows[Math.Max(0, index - 1)].Sample[measure]);
         var most = answer.Rows.Select(one => one.Sample[measure]).Where(double.IsFinite).Append(0).Max();
-        var isSame = measure.Text(value) == measure.Text(before) || Math.Max(value, before) <= _clearly * Math.Min(value, before);
+        var isSame = measure.Text(value) == measure.Text(before) || !Margins.IsMore(Math.Max(value, before), Math.Min(value, before));
         var fill = isSame ? Theme.Plain : value < before ? _better : Theme.Worse;
         return [new(column.CellOf(row).Text, isSame ? TextStyle.Detail : TextStyle.Strong), CellLine.Bar(value / most, fill)];
     }

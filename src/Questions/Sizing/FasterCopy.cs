@@ -1,3 +1,5 @@
+using WalSweep.Analysis.Trials;
+
 namespace WalSweep.Questions.Sizing;
 
 /// <summary>A copy that ends much sooner than the catch-up of an outage.</summary>
@@ -7,9 +9,6 @@ namespace WalSweep.Questions.Sizing;
 /// <param name="KeepsToday">Whether today's size is at least that, and gets the copy too.</param>
 internal sealed record FasterCopy(SizedOutage Outage, double RecoveryS, double BestBytes, bool KeepsToday)
 {
-    /// <summary>A copy loads the primary and discards the replica's data, so it must be twice as fast and save a minute.</summary>
-    private const double _leastTimesFaster = 2, _leastSavedS = 60;
-
     /// <summary>Null unless the user gave the volume's size. Versions that size the device choose a copy by themselves.</summary>
     public static FasterCopy? Find(ClusterAdvice advice, CopyAdvice copy, SizeAnswer outages, double roomBytes)
     {
@@ -82,6 +81,6 @@ internal sealed record FasterCopy(SizedOutage Outage, double RecoveryS, double B
         return copied is { Ended: Ending.Completed, Rebuilds: 1 } && IsMuchFaster(recoveryS, caughtUp) ? recoveryS : null;
     }
 
-    private static bool IsMuchFaster(double recoveryS, SizedOutage caughtUp) =>
-        caughtUp.CatchUpS >= Math.Max(_leastTimesFaster * recoveryS, recoveryS + _leastSavedS);
+    /// <summary>A copy loads the primary and discards the replica's data, so a small gain is not worth it.</summary>
+    private static bool IsMuchFaster(double recoveryS, SizedOutage caughtUp) => Margins.IsMuchShorter(recoveryS, caughtUp.CatchUpS);
 }

@@ -77,7 +77,7 @@ internal sealed class SizePlanner
     {
         var (value, today) = (result[measure], Today[measure]);
         return measure.IsShare
-            ? Margins.IsMoreOften(value, today) && (value - today > _leastShare || measure == Measure.Lost)
+            ? Margins.IsMore(value, today) && (value - today > _leastShare || measure == Measure.Lost)
             : measure == Measure.RecoveryP99 && Margins.IsLonger(value, today);
     }
 

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Json.Schema;
 using WalSweep.Tests.Sweep.Config;
 using WalSweep.Tests.Sweep.Rows;
 using WalSweep.Tests.Sweep.Running;
@@ -111,7 +112,7 @@ public sealed class FleetVerbTests : IDisposable
     [Fact]
     public void The_schema_knows_the_block()
     {
-        var schema = JsonSchemaJudge.FromText(File.ReadAllText(Golden.PathOf("configs/walsweep.schema.json")));
+        var schema = JsonSchema.FromText(File.ReadAllText(Golden.PathOf("configs/walsweep.schema.json")));
         Assert.True(schema.Accepts(_config));
         string[][] mistakes = [["\"volumes\": 4,", ""], ["\"db\"", "\"DB\""], ["per_year", "a_year"], ["write_rate", "outage"]];
         Assert.All(mistakes, mistake => Assert.False(schema.Accepts(_config.Replace(mistake[0], mistake[1], StringComparison.Ordinal))));

@@ -18,7 +18,7 @@ public sealed class AdviceTests
     public void The_line_to_paste_follows_the_first_sentence(string options, string line, int bytes)
     {
         Assert.Equal(line, Lines($"--outage 40s --system {options}")[1]);
-        var json = Json($"--outage 40s --system {options}");
+        var json = JsonOf($"--outage 40s --system {options}");
         Assert.Equal((line.Split(' ')[0], line.Split(' ')[^1]), ((string?)json["setting"]!["name"], (string?)json["setting"]!["value"]));
         Assert.Equal((bytes, bytes), ((int)json["retention_bytes"]!, (int)json["versions"]![0]!["sizes"]![0]!["retention_bytes"]!));
     }
@@ -47,7 +47,7 @@ public sealed class AdviceTests
     [InlineData("redis", "1M", 1_000_000)]
     [InlineData("redis", "1048576", 1 << 20)]
     public void A_retention_is_parsed_in_the_units_of_its_server(string system, string value, long bytes) =>
-        Assert.Equal(bytes, (double)Json($"--system {system} --write-rate 1MB/s --retention {value}")["today"]!["retention_bytes"]!);
+        Assert.Equal(bytes, (double)JsonOf($"--system {system} --write-rate 1MB/s --retention {value}")["today"]!["retention_bytes"]!);
 
     /// <summary>PostgreSQL keeps whole segments, so 31MB is 16. Redis has no checkpoint window.</summary>
     [Theory]
@@ -124,7 +124,7 @@ public sealed class AdviceTests
     public void The_replica_catches_up_only_when_the_other_advised_settings_are_applied(
         string protocol, string writeRate, string catchupRate, double outageS)
     {
-        var advice = Json($"--protocol {protocol} --write-rate {writeRate} --catchup-rate {catchupRate} --outage {outageS}s");
+        var advice = JsonOf($"--protocol {protocol} --write-rate {writeRate} --catchup-rate {catchupRate} --outage {outageS}s");
         var parameters = new JsonObject
         {
             ["replicas"] = 1,

@@ -39,7 +39,7 @@ public sealed class ConfigAdviceTests
     public void With_the_advice_replicas_catch_up_and_writes_go_on(string version, string cluster)
     {
         var advice = Answer(version, cluster).Json(todayBytes: null)["versions"]![0]!["advice"]!.AsArray();
-        var followed = Json(version, cluster);
+        var followed = JsonOf(version, cluster);
         followed["seed"] = 77;
         foreach (var (name, value) in advice.Select(setting => ((string)setting!["name"]!, (string)setting["value"]!)))
         {
@@ -122,13 +122,13 @@ public sealed class ConfigAdviceTests
     public void A_config_without_outages_gets_one_sentence() =>
         Assert.Equal("This config has no outages, so it needs no WAL for a catch-up.", Text("v2", """ "weather": { "outages": 0 } """));
 
-    private static JsonNode Json(string version, string cluster) =>
+    private static JsonNode JsonOf(string version, string cluster) =>
         JsonNode.Parse($$"""{ "name": "x", "count": 1, "protocols": ["{{version}}"], {{cluster}} }""")!;
 
     private static SweepConfig Parse(JsonNode json) => ConfigReader.Parse(Encoding.UTF8.GetBytes(json.ToJsonString()), "x.json", "");
 
     private static ConfigAnswer Answer(string version, string cluster) =>
-        new(Parse(Json(version, cluster)), target: 0.99, isDecimal: false, _scenarios);
+        new(Parse(JsonOf(version, cluster)), target: 0.99, isDecimal: false, _scenarios);
 
     private static string Text(string version, string cluster) =>
         string.Join('\n', Answer(version, cluster).Lines(perMonth: null)).Replace('\u00a0', ' ');

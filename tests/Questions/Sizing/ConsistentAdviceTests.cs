@@ -59,7 +59,7 @@ public sealed class ConsistentAdviceTests
         var verdicts = Regex.Matches(Answer($"{_longCopy} {options}"), "does not fit|fits").Select(match => match.Value).Distinct();
 
         Assert.Equal([fits ? "fits" : "does not fit"], verdicts);
-        Assert.Equal(fits, (bool?)Json($"{_longCopy} {options}")["disk"]!["fits"]);
+        Assert.Equal(fits, (bool?)JsonOf($"{_longCopy} {options}")["disk"]!["fits"]);
     }
 
     [Theory]
@@ -84,7 +84,7 @@ public sealed class ConsistentAdviceTests
 
         Assert.Contains(expected, answer, StringComparison.Ordinal);
         Assert.Equal(needsLine, answer.Contains("too low", StringComparison.Ordinal));
-        Assert.Equal(needsLine, Json(options, limit).ToJsonString().Contains(_buffer, StringComparison.Ordinal));
+        Assert.Equal(needsLine, JsonOf(options, limit).ToJsonString().Contains(_buffer, StringComparison.Ordinal));
     }
 
     [Fact]

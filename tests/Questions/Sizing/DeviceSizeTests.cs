@@ -20,11 +20,11 @@ public sealed class DeviceSizeTests
         Assert.StartsWith("After an outage of more than 260 s, V2.2 may rebuild", lines[2], StringComparison.Ordinal);
         Assert.StartsWith("Today's WAL device of 256 MB covers an outage of up to 11.7 s", lines[3], StringComparison.Ordinal);
 
-        var json = Json($"{Cluster} --outage 40s");
+        var json = JsonOf($"{Cluster} --outage 40s");
         Assert.Equal("wal_capacity_bytes", (string)json["sizes_are"]!);
         Assert.Equal(260.2, (double)json["copies_after_s"]!, 0.1);
         Assert.False((bool)json["copies_only_with_replica_in_sync"]!);
-        Assert.Null(Json("--write-rate 20MB/s --outage 40s")["sizes_are"]);
+        Assert.Null(JsonOf("--write-rate 20MB/s --outage 40s")["sizes_are"]);
     }
 
     [Fact]

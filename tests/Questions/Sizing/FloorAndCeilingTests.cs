@@ -29,7 +29,7 @@ public sealed class FloorAndCeilingTests
     [InlineData($"{_floor}=0 --retention {_ceiling}=-1 --disk 41GiB", "raise", true, $"{_floor} = 3968MB", $"{_ceiling} = 30720MB")]
     public void A_known_setting_gets_one_answer(string retention, string action, bool? fits, params string[] lines)
     {
-        var json = Json($"{_server} --retention {retention}");
+        var json = JsonOf($"{_server} --retention {retention}");
 
         Assert.Equal((action, fits), ((string?)json["action"], (bool?)json["disk"]?["fits"]));
         Assert.Equal(lines, LinesOf(json));
@@ -75,7 +75,7 @@ public sealed class FloorAndCeilingTests
         for (int index = 0; index < TestSample.Size(small: 30, full: 150); index++)
         {
             var (todayMb, freeMb) = (16 << random.Next(12), random.Next(500, 12_000));
-            JsonNode Ask(string name) => Json($"{_server} --disk {freeMb}MiB --retention {name}{todayMb}");
+            JsonNode Ask(string name) => JsonOf($"{_server} --disk {freeMb}MiB --retention {name}{todayMb}");
             var bare = Ask("");
             foreach (var name in (string[])[_floor, _ceiling])
             {

@@ -41,7 +41,7 @@ public sealed partial class HarmlessAdviceTests
 
     private static string Check(Cluster cluster)
     {
-        var (answer, json) = (Answer(cluster.Options), Json(cluster.Options));
+        var (answer, json) = (Answer(cluster.Options), JsonOf(cluster.Options));
         var story = $"size {cluster.Options}\n{answer}";
         string advice = answer.Split('\n')[(string?)json["finding"] == "copy_is_faster" ? 1 : 0];
         string action = advice.Split(' ')[0] switch { "Add" or "More" => "no_size", var verb => verb.ToLowerInvariant() };

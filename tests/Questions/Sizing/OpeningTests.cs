@@ -46,7 +46,7 @@ public sealed class OpeningTests
 
         Assert.Contains(first, lines[0], StringComparison.Ordinal);
         Assert.Contains(second, lines[1], StringComparison.Ordinal);
-        Assert.Equal(finding, (string?)Json(options)["finding"]);
+        Assert.Equal(finding, (string?)JsonOf(options)["finding"]);
     }
 
     [Theory]

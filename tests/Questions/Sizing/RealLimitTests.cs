@@ -13,7 +13,7 @@ public sealed class RealLimitTests
     public void No_size_helps_a_slow_replay_even_if_the_backlog_is_tiny(string rates)
     {
         var options = $"{rates} --outage 5s --retention 1GB";
-        Assert.Equal("no_size_helps", (string?)Json(options)["finding"]);
+        Assert.Equal("no_size_helps", (string?)JsonOf(options)["finding"]);
         MessageAssert.Names(Lines(options)[0], "The replica replays", "never catches up");
     }
 

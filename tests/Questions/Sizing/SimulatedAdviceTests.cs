@@ -26,7 +26,7 @@ public sealed class SimulatedAdviceTests
     public void V2_streams_and_the_answer_gives_its_link_and_the_WAL_of_a_held_copy()
     {
         const string Options = "--write-rate 2MB/s --outage 5min --volume 360GB --rebuild-rate 25MB/s --disk 1GB";
-        var json = Json(Options);
+        var json = JsonOf(Options);
 
         MessageAssert.InOrder(Answer(Options), "V2 streams", "must carry 27 MB/s", "A held copy", "31.7 GB on the WAL device");
         Assert.Equal(27e6, (double)json["copy"]!["link_bytes_per_s"]!, 1.0);
@@ -54,7 +54,7 @@ public sealed class SimulatedAdviceTests
         var options = $"--protocol v2_amended --write-rate 50MB/s --outage 1h --volume {gigabytes}GB --rebuild-rate 100MB/s";
 
         Assert.Contains("\nIf another replica is in sync", Answer(options), StringComparison.Ordinal);
-        var json = Json(options);
+        var json = JsonOf(options);
         Assert.Equal(expectedS, (double)json["copies_after_s"]!, 1.0);
         Assert.True((bool)json["copies_only_with_replica_in_sync"]!);
     }
@@ -64,7 +64,7 @@ public sealed class SimulatedAdviceTests
     [InlineData("--outage 3min --retention 1min", "retention_time")]
     [InlineData("--outage 1h --retention 200GB", "retention_time")]
     public void Other_settings_are_advised_only_above_what_is_kept_today(string options, string expected) => Assert.Equal(
-        expected, string.Join(' ', Json($"--protocol v1_5 --write-rate 8MB/s {options}")["other_settings"]!.AsArray()
+        expected, string.Join(' ', JsonOf($"--protocol v1_5 --write-rate 8MB/s {options}")["other_settings"]!.AsArray()
             .Select(setting => (string?)setting!["name"])));
 
     [Fact]
@@ -73,7 +73,7 @@ public sealed class SimulatedAdviceTests
         const string Options = "--protocol v1_5 --write-rate 300/s --outage 1min --retention 5000 --volume 2GB --rebuild-rate 10MB/s";
 
         Assert.Matches(@"^A rebuild needs 60,\d{3} entries of WAL, which is more than the outage needs\.", Answer(Options));
-        Assert.Equal(60_000, (double)Json(Options)["copy"]!["wal_entries"]!);
+        Assert.Equal(60_000, (double)JsonOf(Options)["copy"]!["wal_entries"]!);
     }
 
     [Theory]

@@ -14,9 +14,9 @@ internal static class SizeCalls
 
     public static string Answer(string options, params string[] more) => string.Join('\n', Lines(options, more));
 
-    public static JsonNode Json(string options, params string[] more) => JsonNode.Parse(Answer($"--json {options}", more))!;
+    public static JsonNode JsonOf(string options, params string[] more) => JsonNode.Parse(Answer($"--json {options}", more))!;
 
-    public static double Bytes(string options, params string[] more) => (double)Json(options, more)["retention_bytes"]!;
+    public static double Bytes(string options, params string[] more) => (double)JsonOf(options, more)["retention_bytes"]!;
 
     public static string Refusal(string options, params string[] more)
     {

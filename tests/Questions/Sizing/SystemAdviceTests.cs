@@ -27,7 +27,7 @@ public sealed class SystemAdviceTests : IDisposable
     public void The_lines_to_paste_follow_the_action(string options, params string[] expected)
     {
         Assert.Equal(expected, Lines($"--system {options}").Skip(1).TakeWhile(line => char.IsLower(line[0])));
-        Assert.Equal(expected, Json($"--system {options}")["lines"]!.AsArray().Select(line => (string)line!));
+        Assert.Equal(expected, JsonOf($"--system {options}")["lines"]!.AsArray().Select(line => (string)line!));
     }
 
     [Theory]
@@ -65,7 +65,7 @@ public sealed class SystemAdviceTests : IDisposable
         var lines = Lines($"--system {options}");
         Assert.Contains($" as it is: {current} is enough. Only {needed} is needed to ", lines[0], StringComparison.Ordinal);
         Assert.DoesNotMatch("raise |restart the nodes|patronictl", string.Join('\n', lines));
-        var json = Json($"--system {options}");
+        var json = JsonOf($"--system {options}");
         Assert.Equal((true, "keep", inJson), ((bool)json["already_enough"]!, (string?)json["action"], (string?)json["setting"]!["value"]));
         Assert.Empty(json["lines"]!.AsArray());
     }
@@ -79,7 +79,7 @@ public sealed class SystemAdviceTests : IDisposable
     [Fact]
     public void The_default_does_not_count_when_less_is_kept_today()
     {
-        var json = Json("--system redis --write-rate 1kB/s --outage 30s --retention 16kb");
+        var json = JsonOf("--system redis --write-rate 1kB/s --outage 30s --retention 16kb");
         Assert.Equal((false, 23 << 10), ((bool)json["already_enough"]!, (int)json["raise_maxmemory_bytes"]!));
     }
 
@@ -103,7 +103,7 @@ public sealed class SystemAdviceTests : IDisposable
     public void The_disk_must_hold_all_that_the_advice_adds(string options, bool fits, string expected)
     {
         Assert.Contains(expected, Answer($"--system {options}"), StringComparison.Ordinal);
-        Assert.Equal(fits, (bool)Json($"--system {options}")["disk"]!["fits"]!);
+        Assert.Equal(fits, (bool)JsonOf($"--system {options}")["disk"]!["fits"]!);
     }
 
     [Fact]
@@ -117,8 +117,8 @@ public sealed class SystemAdviceTests : IDisposable
     public void The_JSON_has_a_Patroni_slot_timeout_only_for_a_long_outage()
     {
         const string Options = "--system postgres --write-rate 1MB/s --outage";
-        Assert.Null(Json($"{Options} 25min")["patroni_setting"]);
-        var json = Json($"{Options} 1h");
+        Assert.Null(JsonOf($"{Options} 25min")["patroni_setting"]);
+        var json = JsonOf($"{Options} 1h");
         Assert.Equal(("67min", "3792MB"), ((string?)json["patroni_setting"]!["value"], (string?)json["slot_setting"]!["value"]));
     }
 
@@ -130,7 +130,7 @@ public sealed class SystemAdviceTests : IDisposable
     public void Maxmemory_grows_by_what_the_backlog_adds(string today, int? megabytes)
     {
         var options = $"--system redis --write-rate 2MB/s --outage 40s{today}";
-        Assert.Equal(megabytes << 20, (int?)Json(options)["raise_maxmemory_bytes"]);
+        Assert.Equal(megabytes << 20, (int?)JsonOf(options)["raise_maxmemory_bytes"]);
         Assert.Equal(megabytes is not null, Answer(options).Contains($"raise maxmemory by {megabytes}", StringComparison.Ordinal));
     }
 
@@ -142,7 +142,7 @@ public sealed class SystemAdviceTests : IDisposable
     public void A_new_standby_needs_the_wal_written_while_it_replays(string more, string first, string ending)
     {
         var options = $"--system postgres --write-rate 20MB/s --volume 1TB --rebuild-rate 200MB/s{more}";
-        var (lines, copy) = (Lines(options), Json(options)["copy"]!);
+        var (lines, copy) = (Lines(options), JsonOf(options)["copy"]!);
         Assert.StartsWith(first, lines[0], StringComparison.Ordinal);
         var standby = Assert.Single(lines, line => line.Contains("must keep 21088MB", StringComparison.Ordinal));
         Assert.EndsWith(ending, standby, StringComparison.Ordinal);
@@ -166,7 +166,7 @@ public sealed class SystemAdviceTests : IDisposable
     {
         var options = $"--write-rate 20MB/s --disk 200GB {question}";
         Assert.Contains(expected, Answer(options), StringComparison.Ordinal);
-        var disk = Json(options)["disk"]!;
+        var disk = JsonOf(options)["disk"]!;
         Assert.Equal(fits, (bool?)disk["fits"]);
         Assert.Equal(10_000, (double)disk["fills_in_s"]!, 1e-3);
     }
@@ -176,14 +176,14 @@ public sealed class SystemAdviceTests : IDisposable
     [InlineData("100MB", 81)]
     [InlineData("1938MB", 1881)]
     public void The_disk_fills_soonest_in_the_busiest_period(string free, double expectedS) =>
-        Assert.Equal(expectedS, (double)Json($"--disk {free} --writes", History(spike: 20))["disk"]!["fills_in_s"]!, 0.5);
+        Assert.Equal(expectedS, (double)JsonOf($"--disk {free} --writes", History(spike: 20))["disk"]!["fills_in_s"]!, 0.5);
 
     [Fact]
     [Heavy]
     public void A_spike_barely_changes_the_guessed_catchup_rate()
     {
         const string Options = "--system redis --outage 10min --writes";
-        var (flat, spiked) = (Json(Options, History(spike: 1)), Json(Options, History(spike: 20)));
+        var (flat, spiked) = (JsonOf(Options, History(spike: 1)), JsonOf(Options, History(spike: 20)));
         Assert.InRange((double)spiked["catchup_s"]! / (double)flat["catchup_s"]!, 0.95, 1.05);
         Assert.Equal("client-output-buffer-limit replica", (string?)spiked["other_settings"]![0]!["name"]);
     }

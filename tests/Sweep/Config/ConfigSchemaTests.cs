@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Json.Schema;
 
 namespace WalSweep.Tests.Sweep.Config;
 
@@ -14,7 +15,7 @@ public class ConfigSchemaTests
         "in whole bytes, found 1.0005kB",
     ];
 
-    private static readonly Lazy<JsonSchemaJudge> _judge = new(() => JsonSchemaJudge.FromText(Golden.Read(Committed)));
+    private static readonly Lazy<JsonSchema> _judge = new(() => JsonSchema.FromText(Golden.Read(Committed)));
 
     public static TheoryData<string> ShippedConfigs =>
         [

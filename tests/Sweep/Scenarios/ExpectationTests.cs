@@ -1,3 +1,4 @@
+using Json.Schema;
 using WalSweep.Tests.Sweep.Config;
 
 namespace WalSweep.Tests.Sweep.Scenarios;
@@ -21,7 +22,7 @@ public class ExpectationTests
     public void Each_form_of_expectation_accepts_a_matching_value_and_rejects_another(string written, string text, double good, double bad)
     {
         string file = Scripts.With("", expect: $"{{\"v2\": {{{written}}}}}");
-        Assert.True(JsonSchemaJudge.FromText(ScenarioSchema.Write()).Accepts(file));
+        Assert.True(JsonSchema.FromText(ScenarioSchema.Write()).Accepts(file));
         var expectation = Assert.Single(Scripts.Parse(file).ExpectedOf(ProtocolVersion.V2));
         Assert.Equal(text, expectation.Text);
         Assert.True(expectation.Holds(good));

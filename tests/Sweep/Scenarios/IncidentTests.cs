@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Json.Schema;
 using WalSweep.Tests.Sweep.Config;
 
 namespace WalSweep.Tests.Sweep.Scenarios;
@@ -34,7 +35,7 @@ public sealed partial class IncidentTests
     [Fact]
     public void Incident_files_are_valid_against_the_schema()
     {
-        var judge = JsonSchemaJudge.FromText(ScenarioSchema.Write());
+        var judge = JsonSchema.FromText(ScenarioSchema.Write());
         Assert.All(_incidents.Value.Keys, name => Assert.True(judge.Accepts(Golden.Read($"{Folder}/{name}.json")), name));
     }
 

@@ -1,3 +1,4 @@
+using Json.Schema;
 using WalSweep.Tests.Sweep.Config;
 
 namespace WalSweep.Tests.Sweep.Scenarios;
@@ -24,7 +25,7 @@ public class ScenarioReferenceTests
         var comparison = ScenarioComparison.Run(Scripts.Parse(example));
         Assert.Equal([], ComparisonSummary.Failures(comparison));
         Assert.NotEmpty(comparison.Results[^1].Expected);
-        Assert.True(JsonSchemaJudge.FromText(ScenarioSchema.Write()).Accepts(example));
+        Assert.True(JsonSchema.FromText(ScenarioSchema.Write()).Accepts(example));
     }
 
     private static string Range(ParameterDefinition? value) =>

@@ -1,3 +1,4 @@
+using Json.Schema;
 using WalSweep.Tests.Sweep.Config;
 
 namespace WalSweep.Tests.Sweep.Scenarios;
@@ -12,7 +13,7 @@ public class ScenarioSchemaTests
             "between", "exceed", "at least", "node…", "one state", "in turn", "…order…", "spike_end…", "found 0", "1 to 4… 0", "never fail",
         ];
 
-    private static readonly Lazy<JsonSchemaJudge> _judge = new(() => JsonSchemaJudge.FromText(Golden.Read(Committed)));
+    private static readonly Lazy<JsonSchema> _judge = new(() => JsonSchema.FromText(Golden.Read(Committed)));
 
     public static TheoryData<string> Names => [.. Scripts.Shipped];
 

@@ -1,3 +1,4 @@
+using Json.Schema;
 using WalSweep.Tests.Sweep.Config;
 
 namespace WalSweep.Tests.Sweep.Scenarios;
@@ -46,7 +47,7 @@ public sealed class WeakSpotTests
     [Fact]
     public void Weak_spot_files_are_valid_against_the_schema()
     {
-        var judge = JsonSchemaJudge.FromText(ScenarioSchema.Write());
+        var judge = JsonSchema.FromText(ScenarioSchema.Write());
         Assert.All(_spots.Value.Keys, name => Assert.True(judge.Accepts(Golden.Read($"{Folder}/{name}.json")), name));
     }
 

@@ -16,18 +16,6 @@ internal sealed class ProtocolTotals : CountGroup
     private const int _causeCount = 34;
     private static readonly int _modeCount = Enum.GetValues<Durability>().Length;
 
-    /// <summary>The measures that follow from these totals.</summary>
-    private static readonly Dictionary<Measure, Func<ProtocolTotals, IReadOnlyList<Durability>, Total>> _measures = new()
-    {
-        [Measure.Lost] = (totals, modes) => Total.OfShare(modes.Sum(totals.LossCountOf), modes.Sum(totals.CountOf)),
-        [Measure.Leaked] = (totals, modes) => Total.OfShare(modes.Sum(totals.LeakCountOf), modes.Sum(totals.CountOf)),
-        [Measure.NotRecovered] = (totals, _) => Total.OfShare(totals.CountOf(OutcomeKind.NotRecovered), totals.TrialCount),
-        [Measure.CaughtUp] = (totals, _) => Total.OfShare(totals.TrialCount - totals.CountOf(OutcomeKind.CaughtUp), totals.TrialCount),
-        [Measure.FirstMedian] = (totals, _) => totals.RecoveryQuantile(500),
-        [Measure.FirstP99] = (totals, _) => totals.RecoveryQuantile(990),
-        [Measure.MeanBlocked] = (totals, _) => new(totals.BlockedS.Count, 0, new(totals.BlockedS.Mean, totals.BlockedS.MeanInterval())),
-    };
-
     /// <summary>Lost entries, then leaked entries.</summary>
     private readonly long[] _entries = new long[2];
     private readonly long[] _kinds = new long[TrialKind.Count];
@@ -87,8 +75,18 @@ internal sealed class ProtocolTotals : CountGroup
     protected override IReadOnlyList<ICounts> Parts =>
         [Counters(_entries), Counters(_kinds), Counters(_causes), Counters(_safety), RecoveryS, BlockedS];
 
-    /// <summary>Null if the totals lack the measure. The modes matter only for writes that are lost or come back.</summary>
-    internal Total? TotalOf(Measure measure, IReadOnlyList<Durability> modes) => _measures.GetValueOrDefault(measure)?.Invoke(this, modes);
+    /// <summary>A measure, if these counts hold what it is made of. The modes matter only for writes that are lost or come back.</summary>
+    internal Total? TotalOf(Measure measure, IReadOnlyList<Durability> modes) => measure switch
+    {
+        { Outcome: { } outcome } => Total.OfShare(measure.IsMoreBetter ? TrialCount - CountOf(outcome) : CountOf(outcome), TrialCount),
+        { Statistic: Statistic.Median } when measure.Value == TrialValues.FirstOrNeverS => RecoveryQuantile(500),
+        { Statistic: Statistic.P99 } when measure.Value == TrialValues.FirstOrNeverS => RecoveryQuantile(990),
+        { Statistic: Statistic.Mean } when measure.Value == TrialValues.BlockedS =>
+            new(BlockedS.Count, 0, new(BlockedS.Mean, BlockedS.MeanInterval())),
+        _ when measure == Measure.Lost => Total.OfShare(modes.Sum(LossCountOf), modes.Sum(CountOf)),
+        _ when measure == Measure.Leaked => Total.OfShare(modes.Sum(LeakCountOf), modes.Sum(CountOf)),
+        _ => null,
+    };
 
     public long CountOf(OutcomeKind outcome) => _kinds.Where((_, kind) => TrialKind.OutcomeOf(kind) == outcome).Sum();
 

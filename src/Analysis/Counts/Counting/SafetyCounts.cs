@@ -35,7 +35,7 @@ internal sealed class SafetyTally(int protocolCount) : CountGroup
     internal RareCounts Failures { get; } = new(protocolCount);
 
     internal MeasureCounts[] Measures { get; } = Array.ConvertAll(
-        [Measure.Lost, Measure.Leaked, Measure.MayHideLoss, Measure.MayHideLeak, Measure.MeanStall, Measure.MeanUnavailable],
+        [Measure.Lost, Measure.Leaked, Measure.MayHideLoss, Measure.MayHideLeak, Measure.MeanStall],
         measure => new MeasureCounts(measure, protocolCount, Grouping.ByMode));
 
     protected override IReadOnlyList<IBatchCounts> Parts => [Pairs, Failures, .. Measures];

@@ -83,7 +83,7 @@ internal sealed record Contrast(Measure Measure, double Value, double RivalValue
     private Weight Weigh(double less, double more)
     {
         // A time of "never" is left to the share that does not recover.
-        var isClearlyMore = Measure.IsShare ? Margins.IsMoreOften(more, less) : double.IsFinite(more) && Margins.IsLonger(more, less);
+        var isClearlyMore = Measure.IsShare ? Margins.IsMore(more, less) : double.IsFinite(more) && Margins.IsLonger(more, less);
         var gap = more - less;
         if (!isClearlyMore || gap < Measure.Gaps.Least)
         {

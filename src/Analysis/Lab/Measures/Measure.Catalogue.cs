@@ -1,3 +1,4 @@
+using System.Reflection;
 using WalSweep.Analysis.Trials;
 using static WalSweep.Analysis.Measures.TrialValue;
 using static WalSweep.Analysis.Measures.TrialValues;
@@ -166,6 +167,8 @@ internal sealed partial record Measure
     internal static readonly Measure EverWithoutPrimary =
         Share("ever_unavailable", "ever without a primary", UnavailableS.Exceeds(0)) with { IsOfFailovers = true };
 
+    internal static readonly Measure EverBlocked = Share("ever_blocked", "writes ever stalled", BlockedS.Exceeds(0));
+
     internal static readonly Measure NeverResumes =
         InFailovers(Share("never_resumes", "writes never resume", Simulated(trial => trial.HeldBackAtEnd == 1)));
 
@@ -210,6 +213,13 @@ internal sealed partial record Measure
         ReadPause, RebuiltRecovery,
     ];
 
+    /// <summary>Every share that is declared above and that a single trial has or lacks. Each works in <c>why</c>.</summary>
+    internal static List<Measure> Shares => field ??=
+    [
+        .. typeof(Measure).GetFields(BindingFlags.Static | BindingFlags.NonPublic).Select(declared => declared.GetValue(null))
+            .OfType<Measure>().Where(measure => measure is { IsShare: true, Value: not null, IsOfSafetyTest: false }),
+    ];
+
     /// <summary>How often a promise is broken; null for a missing primary, which counts as time without writes.</summary>
     internal static Measure? For(Promise promise, bool isInSafetyTest = false) => promise switch
     {
@@ -234,7 +244,7 @@ internal sealed partial record Measure
 
     /// <summary>An outcome has one name, whether it is counted or measured.</summary>
     private static Measure Share(OutcomeKind outcome, TrialValue flag) =>
-        Share(OutcomeKinds.Column(outcome), OutcomeKinds.Label(outcome), flag);
+        Share(OutcomeKinds.Column(outcome), OutcomeKinds.Label(outcome), flag) with { Outcome = outcome };
 
     private static Measure InFailovers(Measure measure) => measure.OnlyIf(LosesPrimary) with { IsOfFailovers = true };
 

@@ -44,6 +44,9 @@ internal sealed partial record Measure(string Key, string Heading, Statistic Sta
     /// <summary>Whether people see the share of the other scenarios.</summary>
     internal bool IsMoreBetter { get; private init; }
 
+    /// <summary>The outcome whose share people see, if it is one.</summary>
+    internal OutcomeKind? Outcome { get; private init; }
+
     /// <summary>Whether it takes a failing primary to measure it.</summary>
     internal bool IsOfFailovers { get; init; }
 

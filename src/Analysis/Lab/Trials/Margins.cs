@@ -2,12 +2,19 @@ namespace WalSweep.Analysis.Trials;
 
 /// <summary>
 /// The margins for "clearly worse". With many scenarios any difference is significant, so each says how large one must be to matter.
-/// They differ because they answer different questions, and released results depend on their values.
+/// There is one for each question.
 /// </summary>
 internal static class Margins
 {
+    /// <summary>A gap of fewer standard errors may be chance.</summary>
+    internal const double StandardErrors = 2;
+
+    /// <summary>The least gap between two shares that a reader sees in whole percentages.</summary>
+    internal const double Point = 0.01;
+
     private const double _times = 1.1;
     private const double _plusS = 2;
+    private const double _timesOfPeak = 1.25, _timesOfTail = 1.5, _timesMuch = 2, _muchS = 60;
 
     /// <summary>
     /// For versions, on one scenario or on all. The 2 s keep a short wait, such as V2's hold before a replica counts as in sync, from
@@ -18,8 +25,18 @@ internal static class Margins
     /// <summary>The longest time that is not clearly longer than this one.</summary>
     internal static double LimitOf(double timeS) => (_times * timeS) + _plusS;
 
-    /// <summary>The same margin for a share of the scenarios. It has no floor, because a rare loss of writes matters too.</summary>
-    internal static bool IsMoreOften(double share, double than) => share > _times * than;
+    /// <summary>The same margin for a share or an amount. It has no floor, because a rare loss of writes matters too.</summary>
+    internal static bool IsMore(double value, double than) => value > _times * than;
+
+    /// <summary>For peaks of WAL. A peak rests on one scenario, so it needs a wider margin.</summary>
+    internal static bool IsHigherPeak(double bytes, double than) => bytes > (_timesOfPeak * than) + InVerdict.OfWalBytes.Least;
+
+    /// <summary>For a p99 that can veto a change. It rests on a few scenarios, and a change reorders those.</summary>
+    internal static bool IsLongerTail(double timeS, double thanS) => timeS > thanS && timeS >= _timesOfTail * thanS;
+
+    /// <summary>For a gain in time that alone is worth a change, or a copy. It must halve the time, and save a minute.</summary>
+    internal static bool IsMuchShorter(double timeS, double thanS) =>
+        timeS < thanS && thanS >= Math.Max(_timesMuch * timeS, timeS + _muchS);
 
     /// <summary>For a verdict on versions. Besides the margins above, it needs a gap in each measure's own unit.</summary>
     internal static class InVerdict
@@ -62,6 +79,15 @@ internal static class Margins
     {
         /// <summary>A share that moves by less from bar to bar looks level.</summary>
         internal const double LeastChange = 0.02;
+
+        /// <summary>A smaller share looks different if it is this many times another, because its number is printed.</summary>
+        internal const double TimesOfRareShare = 1.5;
+
+        /// <summary>A title prefers a measure that differs by this factor.</summary>
+        internal const double TimesForTitle = 1.5;
+
+        /// <summary>Two points of a curve of times look like a tie within this part of each other.</summary>
+        internal const double Tie = 0.03;
     }
 
     /// <summary>For a report's first sentence, which needs a gap that a reader sees in two rounded percentages.</summary>
@@ -70,14 +96,30 @@ internal static class Margins
         /// <summary>A gap this wide matters, however large the shares are. Catch-ups need it, and the chart of steps marks it.</summary>
         internal const double WideGap = 0.02;
 
-        /// <summary>A gap of fewer standard errors may be chance.</summary>
-        internal const double LeastStandardErrors = 2;
-
-        private const double _leastGap = 0.01, _leastPartOfSmallerSide = 0.1;
+        private const double _leastPartOfSmallerSide = 0.1;
 
         /// <summary>The smaller side is the better version's failures, or the worse one's successes.</summary>
         internal static double LeastGap(double lowShare, double highShare) =>
-            Math.Max(_leastGap, _leastPartOfSmallerSide * Math.Min(lowShare, 1 - highShare));
+            Math.Max(Point, _leastPartOfSmallerSide * Math.Min(lowShare, 1 - highShare));
+    }
+
+    /// <summary>For the rows of the answer. People must act on a change, so its gain has to be large.</summary>
+    internal static class InTable
+    {
+        /// <summary>A change is clear if it gains this much, or halves a harm of at least <see cref="LeastHarmToHalve"/>.</summary>
+        internal const double ClearGain = 0.05, LeastHarmToHalve = 0.02;
+
+        /// <summary>A stranded replica never comes back, so much less than a point of them counts against a change.</summary>
+        internal const double MostNewlyStranded = 0.001;
+    }
+
+    /// <summary>For a note that a default decides an answer. It interrupts the reader, so the default must change the picture.</summary>
+    internal static class OfDefaults
+    {
+        internal const double Share = 0.2, Times = _timesMuch, LeastS = 10;
+
+        /// <summary>The factor by which a default must move an edge, or hide a lead.</summary>
+        internal const double TimesOfEdge = 1.25;
     }
 
     /// <summary>For the advice on V2's limits. Its margin is wide, so that the advised values stay the same from seed to seed.</summary>

@@ -1,6 +1,5 @@
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Measures;
-using WalSweep.Analysis.Pairs;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Space;

@@ -15,9 +15,6 @@ internal sealed class BreakEvenSection(BreakEvenResult study)
 
     private const string _rule = "“rebuild\u00a0only\u00a0if\u00a0that\u00a0is\u00a0faster”";
 
-    /// <summary>Two mean times within this share of each other are a tie.</summary>
-    private const double _tie = 0.03;
-
     /// <summary>The axis goes this many times beyond the longest time, to leave room for a label.</summary>
     private const double _roomAbove = 1.2;
 
@@ -35,7 +32,7 @@ internal sealed class BreakEvenSection(BreakEvenResult study)
         get
         {
             var fastest = study.Retentions.MinBy(Excess)!;
-            return IsTie(fastest) ? study.Retentions.Find(point => Excess(point) <= _tie) ?? fastest : fastest;
+            return IsTie(fastest) ? study.Retentions.Find(point => Excess(point) <= Margins.InPicture.Tie) ?? fastest : fastest;
         }
     }
 
@@ -148,9 +145,9 @@ internal sealed class BreakEvenSection(BreakEvenResult study)
     /// <summary>How much longer recovery takes than at the break-even gap, as a share.</summary>
     private double Excess(TriedBoundary point) => point.ExcessS.Value / _own.SlowestS.Value;
 
-    private bool IsSlower(TriedBoundary point) => Excess(point) > _tie && point.ExcessS.Interval.Low > 0;
+    private bool IsSlower(TriedBoundary point) => Excess(point) > Margins.InPicture.Tie && point.ExcessS.Interval.Low > 0;
 
-    private bool IsFaster(TriedBoundary point) => Excess(point) < -_tie && point.ExcessS.Interval.High < 0;
+    private bool IsFaster(TriedBoundary point) => Excess(point) < -Margins.InPicture.Tie && point.ExcessS.Interval.High < 0;
 
     private bool IsTie(TriedBoundary point) => !IsSlower(point) && !IsFaster(point);
 

@@ -1,22 +1,12 @@
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
+using static WalSweep.Analysis.Trials.Margins;
 
 namespace WalSweep.Analysis.Studies;
 
 /// <summary>When one row of the answer's table is clearly better or worse than another on the same scenarios (docs/report.md).</summary>
 internal static class RowRules
 {
-    /// <summary>A change is clear if it gains this much, or halves a harm of at least <see cref="_leastHarmToHalve"/>.</summary>
-    private const double _clearGain = 0.05, _leastHarmToHalve = 0.02;
-
-    /// <summary>A change in time is clear if it halves the time, and saves at least this much.</summary>
-    private const double _clearTimeS = 60;
-
-    private const double _point = 0.01, _worseTimeFactor = 1.5, _worseWalFactor = 1.5;
-
-    /// <summary>A stranded replica never comes back, so much less than a point of them counts against a change.</summary>
-    private const double _mostNewlyStranded = 0.001;
-
     /// <summary>Far below one scenario's share. It only keeps rounding from deciding a gap of exactly a point.</summary>
     private const int _digitsOfShare = 9;
 
@@ -40,15 +30,15 @@ internal static class RowRules
 
     public static bool IsClear(ExperimentResult row, ExperimentResult than, Measure measure)
     {
-        var gain = Gain(row, than, measure);
-        var isHalved = gain > 0 && row[measure] <= than[measure] / 2;
         if (measure == Time)
         {
-            return isHalved && gain >= _clearTimeS;
+            return IsMuchShorter(row[Time], than[Time]);
         }
 
+        var gain = Gain(row, than, measure);
+        var isHalved = gain > 0 && row[measure] <= than[measure] / 2;
         var cutsLosses = measure == Measure.Lost && IsWorse(than, row, measure);
-        return gain >= _clearGain || (isHalved && than[measure] >= _leastHarmToHalve) || cutsLosses;
+        return gain >= InTable.ClearGain || (isHalved && than[measure] >= InTable.LeastHarmToHalve) || cutsLosses;
     }
 
     /// <summary>Whether a number gets the table's mark.</summary>
@@ -56,12 +46,12 @@ internal static class RowRules
     {
         if (measure == Time)
         {
-            return row[Time] > than[Time] && row[Time] >= _worseTimeFactor * than[Time];
+            return IsLongerTail(row[Time], than[Time]);
         }
 
         return measure == Measure.Lost
             ? row.Against(than, measure) is { IsSignificant: true, IsGain: false }
-            : Gain(than, row, measure) >= _point;
+            : Gain(than, row, measure) >= Point;
     }
 
     /// <summary>Whether the table shows a clearly worse number. Unlike <see cref="IsWorse"/>, it excuses no cheap copy.</summary>
@@ -69,10 +59,10 @@ internal static class RowRules
     {
         if (column == Measure.PeakWal)
         {
-            return row[column] >= _worseWalFactor * than[column];
+            return IsHigherPeak(row[column], than[column]);
         }
 
-        return column == Measure.NoRebuild ? row[column] - than[column] >= _point : IsWorse(row, than, column);
+        return column == Measure.NoRebuild ? row[column] - than[column] >= Point : IsWorse(row, than, column);
     }
 
     /// <summary>The worst harm that a helpful row clearly cuts, or else the time.</summary>
@@ -105,7 +95,7 @@ internal static class RowRules
     /// <summary>Whether it comes within half a point of the best row, and loses no more writes.</summary>
     public static bool IsNearlyAsGood(ExperimentResult row, ExperimentResult best)
     {
-        bool IsNear(Measure harm) => Gain(best, row, harm) <= (harm == Measure.Lost ? 0 : _point / 2);
+        bool IsNear(Measure harm) => Gain(best, row, harm) <= (harm == Measure.Lost ? 0 : Point / 2);
         return Harms.All(IsNear) && !IsWorse(row, best, Time);
     }
 
@@ -113,7 +103,7 @@ internal static class RowRules
     public static bool LosesLess(ExperimentResult row, ExperimentResult than) => row[Measure.Lost] < than[Measure.Lost];
 
     public static bool StrandsMore(ExperimentResult row, ExperimentResult than) =>
-        Gain(than, row, Measure.NotRecovered) > _mostNewlyStranded;
+        Gain(than, row, Measure.NotRecovered) > InTable.MostNewlyStranded;
 
     private static bool Worsens(ExperimentResult row, ExperimentResult than, Measure harm) =>
         IsWorse(row, than, harm) || (harm == Measure.NotRecovered && StrandsMore(row, than));

@@ -16,8 +16,8 @@ internal sealed class SearchTrials
     /// <summary>A full device holds a little more than its size, through rounding.</summary>
     private const double _outgrownDevices = 1.01;
 
-    /// <summary>Chance can move a gap of n scenarios by this many times √n, and a gap in the p99 by this part of itself.</summary>
-    private const double _standardErrors = 2, _partOfTimeGap = 1.0 / 3;
+    /// <summary>Chance can move a gap in the p99 by this part of itself.</summary>
+    private const double _partOfTimeGap = 1.0 / 3;
 
     private readonly ChangeList _list;
     private readonly ScenarioSet _sample, _first;
@@ -69,7 +69,7 @@ internal sealed class SearchTrials
         {
             var (trials, count, _) = row.TotalOf(harm);
             var (index, otherCount) = (Array.IndexOf(row.Keys, harm.Key), than.TotalOf(harm).Count);
-            var wanted = count + (sign * (long)Math.Ceiling(_standardErrors * Math.Sqrt(Math.Abs(count - otherCount))));
+            var wanted = count + (sign * (long)Math.Ceiling(Margins.StandardErrors * Math.Sqrt(Math.Abs(count - otherCount))));
             var moved = Math.Clamp(wanted, 0, trials);
             totals[index] = Total.OfShare(moved, trials);
 

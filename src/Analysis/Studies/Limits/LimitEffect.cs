@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Measures;
+using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Studies;
 
@@ -22,7 +23,7 @@ internal sealed record LimitEffect(V2Limit Limit, int Studied, int Affected, Lis
     /// <summary>The share of V2's own trials that fill the device, and rebuild or fail. Null in the row of any other limit.</summary>
     public double? FullDeviceShare { get; init; }
 
-    /// <summary>The share of the affected scenarios that recover at least a quarter later with the limit.</summary>
+    /// <summary>The share of the affected scenarios that recover clearly later with the limit.</summary>
     public double LaterShare { get; init; }
 
     internal PairedCost this[Measure measure] => Costs.Find(cost => cost.Measure == measure)!;
@@ -99,8 +100,6 @@ internal sealed record MeanCost(double Mean, double EndlessShare)
 /// <summary>One cost with a limit and without it, on the same scenarios.</summary>
 internal sealed record PairedCost(Measure Measure, MeanCost With, MeanCost Without, Impact Impact)
 {
-    private const double _leastShareGap = 0.01, _leastTimeGapS = 1, _standardErrors = 2;
-
     /// <summary>A mean is steady unless that of one half of the sample exceeds the other's by this factor.</summary>
     private const double _mostFactor = 1.25;
 
@@ -125,7 +124,8 @@ internal sealed record PairedCost(Measure Measure, MeanCost With, MeanCost Witho
         var isShare = isEndless || measure.IsShare;
         var isTime = measure.Unit == AxisUnit.Seconds;
         var meansDiffer = FinalCosts.Exceeds(with.Mean, without.Mean) || FinalCosts.Exceeds(without.Mean, with.Mean);
-        var isSimilar = isShare ? Math.Abs(saving) < _leastShareGap : !meansDiffer || (isTime && Math.Abs(saving) < _leastTimeGapS);
+        var isMomentary = isTime && Math.Abs(saving) < Margins.InAdvice.LeastS;
+        var isSimilar = isShare ? Math.Abs(saving) < Margins.Point : !meansDiffer || isMomentary;
         if (isSimilar)
         {
             return isEndless ? Impact.NotComparable : Impact.Similar;
@@ -134,7 +134,7 @@ internal sealed record PairedCost(Measure Measure, MeanCost With, MeanCost Witho
         var (sum, squares) = isShare
             ? (differences.OnlyOne - differences.OnlyOther, differences.OnlyOne + differences.OnlyOther)
             : ((double)differences.Finite.Sum, (double)differences.Finite.Squares);
-        var isClear = Math.Abs(sum) > _standardErrors * Math.Sqrt(squares);
+        var isClear = Math.Abs(sum) > Margins.StandardErrors * Math.Sqrt(squares);
         var direction = saving > 0 ? Impact.Better : Impact.Worse;
         return isClear ? direction : Impact.Unclear;
     }

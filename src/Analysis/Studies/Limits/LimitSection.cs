@@ -45,7 +45,7 @@ internal static class LimitSection
         var effect = limit.Effect;
         if (effect.LaterShare >= _leastLaterShare && effect[Measure.CompletedRecovery].Impact != Impact.Worse)
         {
-            yield return $"With {limit.Noun}, {NumberText.Percent(effect.LaterShare)} of those affected recover at least a quarter later.";
+            yield return $"With {limit.Noun}, {NumberText.Percent(effect.LaterShare)} of those affected recover clearly later.";
         }
 
         foreach (var cost in effect.Costs.Where(cost => cost.Impact == Impact.NotComparable))

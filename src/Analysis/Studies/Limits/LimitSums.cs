@@ -6,9 +6,6 @@ namespace WalSweep.Analysis.Studies;
 /// <summary>What the trials with and without one limit add up to.</summary>
 internal sealed class LimitSums
 {
-    /// <summary>A recovery is later if it takes over a quarter longer.</summary>
-    private const double _laterFactor = 1.25;
-
     /// <summary>How many scenarios were searched.</summary>
     public int Studied { get; set; }
 
@@ -30,7 +27,7 @@ internal sealed class LimitSums
     public void Add(int scenario, FinalCosts with, FinalCosts without)
     {
         Affected++;
-        Later += with[Measure.CompletedRecovery] > _laterFactor * without[Measure.CompletedRecovery] ? 1 : 0;
+        Later += Margins.IsLonger(with[Measure.CompletedRecovery], without[Measure.CompletedRecovery]) ? 1 : 0;
         foreach (var (measure, pairs) in FinalCosts.Measures.Zip(Costs))
         {
             pairs.Add([with[measure]], [without[measure]], [scenario % 2]);
@@ -59,9 +56,6 @@ internal sealed class FinalCosts(FinishedTrial trial, double deviceBytes)
     /// <summary>A peak can miss the device's size by rounding.</summary>
     private const double _fullShare = 0.999;
 
-    /// <summary>Two costs differ if one exceeds the other by this factor.</summary>
-    private const double _leastFactor = 1.15;
-
     private readonly (bool Recovers, int Rebuilds, int Aborts) _course =
         (trial.Outcome.Ended == Ending.Completed, trial.Outcome.Rebuilds, trial.Outcome.Aborts);
     private readonly double[] _costs = Array.ConvertAll(Measures, measure => measure.Value!.In(trial));
@@ -78,7 +72,7 @@ internal sealed class FinalCosts(FinishedTrial trial, double deviceBytes)
 
     public ref double this[Measure cost] => ref _costs[Array.IndexOf(Measures, cost)];
 
-    public static bool Exceeds(double cost, double other) => cost > _leastFactor * other;
+    public static bool Exceeds(double cost, double other) => cost > (1 + Margins.InAdvice.Margin) * other;
 
     public bool DiffersFrom(FinalCosts other)
     {

@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Statistics;
@@ -26,10 +27,10 @@ internal static class SafetyTestSection
         }
 
         var file = ReportConfig.Of(Id, test.Config);
-        return section with { Tables = [Table(test) with { IsFileOnly = true }], Configs = file is null ? [] : [file] };
+        return section with { Tables = [Table(findings, test) with { IsFileOnly = true }], Configs = file is null ? [] : [file] };
     }
 
-    private static ReportTable Table(SafetyTest test)
+    private static ReportTable Table(SweepFindings findings, SafetyTest test)
     {
         static ReportCell Example(FailureCases found) => found.First is [var first, ..] ? TableCells.Count(first) : new("", "");
         static (double, Interval) Mean(Total total) => (total.Estimate.Value, total.Estimate.Interval);
@@ -39,7 +40,7 @@ internal static class SafetyTestSection
         static ReportCell UpperLimit(SafetyCounts counts, Measure harm) =>
             SafetySection.UpperLimit(counts[harm].Count + counts.Hiding(harm), counts.Scenarios);
         static string Time(Line line, double timeS) => NumberText.Duration(timeS);
-        var unavailable = Measure.MeanUnavailable;
+        var (withoutWrites, withoutPrimary) = (Measure.WithoutWrites, Measure.WithoutPrimary);
         var columns = new TableColumns<Line>
         {
             { new ReportColumn("mode", "durability", IsNumber: false), line => ReportCell.Of(Spelling.Of(line.Mode)) },
@@ -51,19 +52,26 @@ internal static class SafetyTestSection
             { SafetySection.Group("leaks", Measure.Leaked), line => TableCells.Count(line.Counts[Measure.Leaked].Count) },
             { "leak_share", "share", line => Share(line.Counts.ShareOf(Measure.Leaked)) },
             { "leak_high", null, line => UpperLimit(line.Counts, Measure.Leaked) },
-            { SafetySection.Group("without_writes_s_mean", Measure.MeanStall), line => Mean(line.Counts[Measure.MeanStall]), Time },
-            { "unavailable_s_mean", unavailable.Heading, line => TableCells.Time(line.Counts[unavailable].Estimate.Value) },
+            { SafetySection.Group(withoutWrites.Name, withoutWrites), line => Mean(line.TotalOf(withoutWrites)), Time },
+            { withoutPrimary.Name, withoutPrimary.Heading, line => TableCells.Time(line.TotalOf(withoutPrimary).Estimate.Value) },
             { "first_loss_scenario", null, line => Example(line.Counts.Failures[RareFailure.LostWrites]) },
             { "first_leak_scenario", null, line => Example(line.Counts.Failures[RareFailure.ReturnedWrites]) },
         };
-        List<Line> lines = [];
-        foreach (var mode in test.Config.Durability.Modes)
-        {
-            lines.AddRange(test.Config.Protocols.Select(version => new Line(mode, version, test.CountsOf(version, mode))));
-        }
-
+        var modes = test.Config.Durability.Modes;
+        var everyMode = findings.Failovers with { SkipsBestEffort = false };
+        List<Measure> times = [.. modes.SelectMany(mode => new[] { Under(mode, withoutWrites), Under(mode, withoutPrimary) })];
+        var lines = from mode in modes
+                    from version in findings.Config.Protocols.Where(test.Covers)
+                    select new Line(mode, version, test.CountsOf(version, mode), findings.Get(new Experiment(version, everyMode, times)));
         return columns.Of(Id, "Scenarios with lost or returning writes, if the primary fails too", lines, line => line.Version.Name);
     }
 
-    private sealed record Line(Durability Mode, ProtocolVersion Version, SafetyCounts Counts);
+    private static Measure Under(Durability mode, Measure measure) =>
+        measure.OnlyIf(TrialValues.Mode.Is((int)mode)) with { Key = $"{measure.Key}_{Spelling.Of(mode)}" };
+
+    /// <summary>Counts cannot tell which trials never settle, so the times are those of an experiment, as in the scorecard.</summary>
+    private sealed record Line(Durability Mode, ProtocolVersion Version, SafetyCounts Counts, ExperimentResult Times)
+    {
+        public Total TotalOf(Measure measure) => Times.TotalOf(Under(Mode, measure));
+    }
 }

@@ -35,12 +35,6 @@ internal sealed class Scorecard(SweepFindings findings)
 {
     internal const string SharedLinkRow = "not_recovered_shared";
 
-    /// <summary>A rare share is clearly larger than another if it is this many times as large, and if that is no chance.</summary>
-    private const double _timesRare = 1.5, _standardErrors = 2;
-
-    /// <summary>A peak rests on one scenario, so it takes this factor to differ clearly.</summary>
-    private const double _timesPeak = 1.25;
-
     /// <summary>In the order of the picture.</summary>
     internal List<ScoreRow> Rows => field ??= [.. ListRows()];
 
@@ -48,16 +42,17 @@ internal sealed class Scorecard(SweepFindings findings)
     internal bool IsWorse(ScoreRow row, ProtocolVersion version, ProtocolVersion than)
     {
         var (high, low) = (row.Of(version).Value, row.Of(than).Value);
-        var isRealGap = high - low >= _standardErrors * Math.Sqrt((high + low) / Math.Max(1, findings.First.Count));
+        var isRealGap = high - low >= Margins.StandardErrors * Math.Sqrt((high + low) / Math.Max(1, findings.First.Count));
+        var isMultiple = high > Margins.InPicture.TimesOfRareShare * low;
         return row.Measure switch
         {
             null => high > low,
             { Unit: AxisUnit.Seconds } => Margins.IsLonger(high, low),
-            { Unit: AxisUnit.Bytes } => high > (_timesPeak * low) + Margins.InVerdict.OfWalBytes.Least,
+            { Unit: AxisUnit.Bytes } => Margins.IsHigherPeak(high, low),
 
             // No loss of writes is too rare to matter.
             { IsLostWrites: true } when low == 0 => high > 0,
-            var share => isRealGap && (high - low >= Margins.InPicture.LeastChange || (!share.IsMoreBetter && high > _timesRare * low)),
+            var share => isRealGap && (high - low >= Margins.InPicture.LeastChange || (!share.IsMoreBetter && isMultiple)),
         };
     }
 

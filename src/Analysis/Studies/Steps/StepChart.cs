@@ -17,9 +17,6 @@ internal sealed record StepChart(StepTable Table, Measure? Headline)
 {
     internal const string Guide = "Each row builds on the one above: green is clearly better, orange worse.";
 
-    /// <summary>A title prefers a measure that differs by this factor, or a share that differs by this much.</summary>
-    private const double _largeFactor = 1.5, _largeShare = 0.05;
-
     /// <summary>A title credits a step that makes more than this share of the difference.</summary>
     private const double _mainStepShare = 0.5;
 
@@ -118,7 +115,8 @@ internal sealed record StepChart(StepTable Table, Measure? Headline)
             get
             {
                 var (less, more) = (Math.Min(Before, After), Math.Max(Before, After));
-                return more >= _largeFactor * less || (Column.Measure.IsShare && more - less >= _largeShare);
+                return more >= Margins.InPicture.TimesForTitle * less
+                    || (Column.Measure.IsShare && more - less >= Margins.InTable.ClearGain);
             }
         }
     }

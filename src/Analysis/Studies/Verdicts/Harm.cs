@@ -79,7 +79,7 @@ internal sealed record Harm(SweepFindings Findings, Measure Measure, string Verb
         }
 
         // Two numbers would suggest a difference. But stalls can begin after the horizon, so one as small as this means nothing.
-        var isClose = ShareOf(one) != ShareOf(other) && !Margins.IsMoreOften(ShareOf(first), ShareOf(second));
+        var isClose = ShareOf(one) != ShareOf(other) && !Margins.IsMore(ShareOf(first), ShareOf(second));
         if (Measure == Measure.WriteStall && isClose && !Separates(one, other))
         {
             return $"{one.Label} {Verb} in {ShareText(one)}, about as often as {other.Label}.";
@@ -113,6 +113,6 @@ internal sealed record Harm(SweepFindings Findings, Measure Measure, string Verb
         high -= Measure == Measure.NotRecovered ? Findings.ShareCutOff(worse) : 0;
         var standardError = Math.Sqrt(((low * (1 - low)) + (high * (1 - high))) / scenarios);
         var leastGap = Measure.IsMoreBetter ? Margins.InHeadline.WideGap : Margins.InHeadline.LeastGap(low, high);
-        return high - low >= Math.Max(Margins.InHeadline.LeastStandardErrors * standardError, leastGap);
+        return high - low >= Math.Max(Margins.StandardErrors * standardError, leastGap);
     }
 }

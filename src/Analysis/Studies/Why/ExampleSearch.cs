@@ -133,12 +133,12 @@ internal static class ExampleSearch
 
     private static string ResultOf(Question question, TrialPair trials)
     {
-        var (own, amount) = (trials.Own, question.Event.Amount(trials.Own));
+        var (own, amount) = (trials.Own, question.Event.AmountIn(trials.Own));
         var what = question.Event.Name switch
         {
             "slower" when own.IsRecovered =>
                 $"needs {NumberText.Duration(amount)} where {question.Than!.Label} needs {NumberText.Duration(trials.Other.LagS)}",
-            "slower" => "does not recover",
+            "slower" => "never recovers",
             "blocks_writes" when own.IsPaced => $"paces writes, and blocks them for {NumberText.Duration(amount)} in all",
             "blocks_writes" or "unavailable" => $"{question.Event.Verb} for {NumberText.Duration(amount)}",
             "loses_data" => $"loses {NumberText.Count((long)amount)} acknowledged {(amount == 1 ? "entry" : "entries")}",

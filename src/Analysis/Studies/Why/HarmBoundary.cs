@@ -17,8 +17,6 @@ internal sealed class HarmBoundary
     /// <summary>Below this, the harm is not the rule beyond the boundary.</summary>
     private const double _leastPrecision = 0.9;
 
-    private static readonly BadEvent _stall = new("write_stall", "stalls writes", trial => FinishedTrial.StopsLong(trial.Outcome) ? 1 : 0);
-
     private static readonly Feature _outage = new("outage", UnitKind.Duration, (mixer, _) => mixer.Weather.FirstOutageS);
 
     private static readonly Feature _writes = OfCluster("write_rate", UnitKind.ByteRate, (in p) => p.WriteRatePerS * p.EntryBytes);
@@ -34,7 +32,8 @@ internal sealed class HarmBoundary
     private HarmBoundary(SweepConfig config, Question question, int scenarios, ParallelOptions options)
     {
         // A write stall keeps the backlog small, so the backlog is its effect and not its cause.
-        _ofWhy = Feature.AllOf(config, question.Version).FindAll(feature => question.Event != _stall || !feature.IsOfBacklog);
+        _ofWhy = Feature.AllOf(config, question.Version)
+            .FindAll(feature => question.Event.Share != Measure.WriteStall || !feature.IsOfBacklog);
         _values = _ofWhy.Concat([_outage, _writes, _replay, _link, _retention]).ToDictionary(one => one, _ => new double[scenarios]);
         _isCase = new bool[scenarios];
         ScenarioMixer.For(scenarios, config, options, (mixer, scenario) =>
@@ -54,7 +53,7 @@ internal sealed class HarmBoundary
     public static string Find(ScenarioSet scenarios, ProtocolVersion version, Measure harm, CancellationToken stop)
     {
         var options = new ParallelOptions { MaxDegreeOfParallelism = InParallel.Threads, CancellationToken = stop };
-        var question = new Question(version, EventOf(harm), Than: null);
+        var question = new Question(version, BadEvent.Of(harm == Measure.NoRebuild ? Measure.Rebuilt : harm), Than: null);
         var survey = new HarmBoundary(scenarios.Config, question, scenarios.Count, options);
         var formula = FormulasFor(scenarios.Config, version, harm).FirstOrDefault(survey.Explains);
         if (formula is not null)
@@ -78,14 +77,6 @@ internal sealed class HarmBoundary
 
     private static Feature OfCluster(string key, UnitKind unit, ClusterValue valueOf) =>
         new(key, unit, (mixer, _) => valueOf(in mixer.Scenario.Parameters));
-
-    private static BadEvent EventOf(Measure harm) => harm switch
-    {
-        _ when harm == Measure.Lost => BadEvent.Find("loses_data")! with { Verb = "loses writes" },
-        _ when harm == Measure.NotRecovered => BadEvent.Find("not_recovered")! with { Verb = "never recovers" },
-        _ when harm == Measure.NoRebuild => BadEvent.Find("rebuilt")!,
-        _ => _stall,
-    };
 
     /// <summary>Only the boundaries that this version has, and that can cause this harm.</summary>
     private static IEnumerable<Formula> FormulasFor(SweepConfig config, ProtocolVersion version, Measure harm)

@@ -3,34 +3,6 @@ using WalSweep.Sweep.Sampling;
 
 namespace WalSweep.Analysis.Why;
 
-/// <summary>Something bad that can happen in a trial.</summary>
-/// <param name="Name">Its name on the command line.</param>
-/// <param name="Verb">What a version does then.</param>
-/// <param name="Amount">Its size in a trial, in seconds or entries; 1 if it has no size, 0 if absent.</param>
-internal sealed record BadEvent(string Name, string Verb, Func<WatchedTrial, double> Amount)
-{
-    /// <summary>Whether the replica's recovery path explains it, rather than the faults alone.</summary>
-    public bool IsOfRecovery { get; private init; } = true;
-
-    /// <summary>Another version avoids it if it has at most this share of the amount.</summary>
-    public double Negligible { get; private init; }
-
-    /// <summary>Needs a version to compare with. Its amount is the time that replicas lag.</summary>
-    public static BadEvent Slower { get; } = new("slower", "is slower", trial => trial.LagS);
-
-    public static IReadOnlyList<BadEvent> All { get; } =
-    [
-        new("rebuilt", "rebuilds", trial => Math.Min(1, trial.Outcome.Rebuilds)),
-        new("not_recovered", "does not recover", trial => trial.IsRecovered ? 0 : 1),
-        Slower,
-        new("blocks_writes", "blocks writes", trial => trial.Outcome.BlockedS) { Negligible = 0.01 },
-        new("unavailable", "has no primary", trial => trial.Outcome.UnavailableS) { Negligible = 0.01, IsOfRecovery = false },
-        new("loses_data", "loses data", trial => trial.Outcome.LostEntries) { IsOfRecovery = false },
-    ];
-
-    public static BadEvent? Find(string name) => All.FirstOrDefault(one => one.Name == name);
-}
-
 /// <summary>
 /// Asks why an event happens under a version. With <paramref name="Than"/>, only scenarios in which that version avoids it count.
 /// </summary>
@@ -77,7 +49,7 @@ internal sealed record Question(ProtocolVersion Version, BadEvent Event, Protoco
     /// <summary>How bad the event is in a scenario; 0 if it does not happen, or does not count.</summary>
     public double SeverityOf(in TrialPair trials)
     {
-        var (own, other) = (Event.Amount(trials.Own), Than is null ? 0 : Event.Amount(trials.Other));
+        var (own, other) = (Event.AmountIn(trials.Own), Than is null ? 0 : Event.AmountIn(trials.Other));
         return IsOfTime ? (own > (_slowerTimes * other) + _slowerByS ? Math.Min(own, _neverS) - other : 0)
             : other > Event.Negligible * own ? 0
             : own;

@@ -1,23 +1,26 @@
 using WalSweep.Analysis.Trials;
+using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Why;
 
 /// <summary>A trial's outcome, with observations made while it ran.</summary>
-/// <param name="Outcome">Its outcome.</param>
+/// <param name="Record">What the measures read.</param>
 /// <param name="LagS">
 /// How long any replica was reachable but behind; +∞ if one never recovered. Unlike <see cref="Outcome.RecoveryS"/>, it excludes
 /// PromotionHold and a second outage that begins during it.
 /// </param>
 /// <param name="GaveUp">Why the first replica was marked for a rebuild; null if none was.</param>
-internal readonly record struct WatchedTrial(Outcome Outcome, double LagS, Cause? GaveUp)
+internal readonly record struct WatchedTrial(TrialRecord Record, double LagS, Cause? GaveUp)
 {
+    public Outcome Outcome => Record.Outcome;
+
     /// <summary>Why a copy was last refused; null if none was.</summary>
     private Cause? Refusal { get; init; }
 
     /// <summary>Whether the protocol itself held writes back.</summary>
     public bool IsPaced { get; private init; }
 
-    public bool IsRecovered => OutcomeKinds.Of(Outcome.Ended, Outcome.Path, Outcome.Explicit) != OutcomeKind.NotRecovered;
+    public bool IsRecovered => Record.OutcomeKind != OutcomeKind.NotRecovered;
 
     /// <summary>Identifies the cause: why the catch-up was given up, and why the trial did not complete.</summary>
     public (Cause? GaveUp, Cause? Stuck) Causes => (GaveUp, IsRecovered ? null : StuckBy);
@@ -29,7 +32,11 @@ internal readonly record struct WatchedTrial(Outcome Outcome, double LagS, Cause
     public static WatchedTrial Run(ProtocolVersion version, in Scenario scenario, ref TrialState state)
     {
         var watch = default(Watch);
-        var trial = new WatchedTrial(Simulation.Run(version, in scenario, ref state, ref watch), watch.LagS, watch.GaveUp)
+        Simulation.Run(version, in scenario, ref state, ref watch);
+
+        // A shrunk example has no weather, so its faults must tell whether the primary fails.
+        var weather = new WeatherSummary { PrimaryLosses = watch.LosesPrimary ? 1 : 0 };
+        var trial = new WatchedTrial(new(in state, in weather, scenario.Timeline), watch.LagS, watch.GaveUp)
         {
             Refusal = watch.Refusal,
             IsPaced = watch.IsPaced,
@@ -51,6 +58,8 @@ internal readonly record struct WatchedTrial(Outcome Outcome, double LagS, Cause
 
         public bool IsPaced { get; private set; }
 
+        public bool LosesPrimary { get; private set; }
+
         public void OnRebuild(in TrialState state, int node, in RebuildView view, RebuildVerdict verdict) =>
             Refusal = verdict.Granted ? Refusal : verdict.Cause;
 
@@ -70,6 +79,7 @@ internal readonly record struct WatchedTrial(Outcome Outcome, double LagS, Cause
             }
 
             Advance(state.NowS);
+            LosesPrimary |= fault.NamesNode && fault.Node == 0;
             switch (fault.Kind)
             {
                 case FaultKind.LinkDown or FaultKind.LinkUp:

@@ -45,7 +45,7 @@ public sealed class WeakSpot
     /// <summary>Investigates an event on all cores, in a few seconds.</summary>
     /// <param name="config">The scenarios. Its count and its protocols do not matter.</param>
     /// <param name="version">The protocol, which may be your own.</param>
-    /// <param name="badEvent">rebuilt, not_recovered, slower, blocks_writes, unavailable or loses_data.</param>
+    /// <param name="badEvent">An event of docs/why.md, such as rebuilt, not_recovered, slower or lost_writes.</param>
     /// <param name="than">If given, only what this version avoids counts. "slower" needs it.</param>
     /// <param name="stop">Cancels it.</param>
     /// <exception cref="ArgumentException">There is no such event, or it needs a version to compare with.</exception>
@@ -56,7 +56,7 @@ public sealed class WeakSpot
         ArgumentNullException.ThrowIfNull(config);
         ArgumentNullException.ThrowIfNull(version);
         var found = BadEvent.Find(badEvent)
-            ?? throw new ArgumentException($"expected one of {string.Join(", ", BadEvent.All.Select(one => one.Name))}", nameof(badEvent));
+            ?? throw new ArgumentException($"expected one of {string.Join(", ", BadEvent.Names)}", nameof(badEvent));
         return found == BadEvent.Slower && than is null
             ? throw new ArgumentException("\"slower\" needs a version to compare with", nameof(than))
             : Find(config, new Question(version, found, than), new ParallelOptions { CancellationToken = stop }, _ => { });
@@ -95,7 +95,7 @@ public sealed class WeakSpot
         SweepConfig config, ProtocolVersion version, ProtocolVersion than, ParallelOptions options, Action<string> progress)
     {
         progress($"1/2 simulating {NumberText.Count(Survey.Scenarios)} scenarios");
-        List<Question> questions = [.. BadEvent.All.Select(one => new Question(version, one, than))];
+        List<Question> questions = [.. BadEvent.Listed.Select(one => new Question(version, one, than))];
         var survey = new Survey(config, questions, options);
         progress("2/2 shrinking examples");
         var spots = questions.Select(question =>

@@ -122,7 +122,8 @@ public sealed class RecoveryLimitBoundTests(ITestOutputHelper output)
             foreach (var version in ProtocolVersion.All.Append(RandomProtocol.Version))
             {
                 limit = RecoveryLimit.Of(drawn.Scenario, version)!.Value;
-                var (outcome, watchedS, _) = WatchedTrial.Run(version, drawn.Scenario, ref state);
+                var watched = WatchedTrial.Run(version, drawn.Scenario, ref state);
+                var (outcome, watchedS) = (watched.Outcome, watched.LagS);
                 var lagS = LagOf(limit, outcome);
 
                 // Only a registration can take a replica out of sync before its acknowledgement is overdue.

@@ -37,7 +37,7 @@ public sealed class WriteStopsTests : IDisposable
 
         Assert.StartsWith("Writes stall in most outages", lines[0], StringComparison.Ordinal);
         Assert.Matches(@"^V1\.5 with a second replica needs 9\.1[6-9] GiB of WAL for all outages\. Set replicas=2 ", lines[1]);
-        Assert.Equal("writes_stop", (string?)SizeCalls.Json(Pair("\"v2\""))["finding"]);
+        Assert.Equal("writes_stop", (string?)SizeCalls.JsonOf(Pair("\"v2\""))["finding"]);
     }
 
     [Theory]

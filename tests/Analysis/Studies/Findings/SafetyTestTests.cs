@@ -25,7 +25,9 @@ public sealed class SafetyTestTests : IDisposable
     {
         Run($"\"durability\": {durability}, \"rows\": {{ \"every\": 7 }}, \"weather\": {{ {_bothFail} }}");
         TestCli.Expect(ExitCode.Done, "run", _folder["out/report/safety-test.json"], "--out", _folder["test"], "--no-report");
-        var rows = StoredRows.Of(_folder["test"]).ToLookup(row => (row.GetValueOrDefault("durability", "sync_quorum"), row["protocol"]));
+        var stored = StoredRows.Of(_folder["test"]);
+        JudgedSweep.MarkEnds(stored, ConfigReader.Load(_folder["out/report/safety-test.json"]));
+        var rows = stored.ToLookup(row => (row.GetValueOrDefault("durability", "sync_quorum"), row["protocol"]));
         var lines = StoredRows.OfCsv(File.ReadAllText(_folder["out/report/safety-test.csv"]));
         Assert.Equal(rows.Count, lines.Count);
         Assert.Contains(lines, line => line.Number("losses") > 0 && line.Number("leaks") > 0);
@@ -36,9 +38,10 @@ public sealed class SafetyTestTests : IDisposable
             Assert.Equal([trials.Count, lost.Count, leaked.Count], ((string[])["trials", "losses", "leaks"]).Select(line.Number));
             Assert.Equal(lost.FirstOrDefault()?["scenario"] ?? "", line["first_loss_scenario"]);
             Assert.Equal(leaked.FirstOrDefault()?["scenario"] ?? "", line["first_leak_scenario"]);
-            Assert.Equal(trials.Average(row => row.Number("unavailable_s")), line.Number("unavailable_s_mean"), tolerance: 1e-5);
+            var settled = trials.FindAll(row => !row.ContainsKey(Recount.Unsettled));
+            Assert.Equal(settled.Average(row => row.Number("unavailable_s")), line.Number("unavailable_s_mean"), tolerance: 1e-5);
             Assert.Equal(
-                trials.Average(row => row.Number("unavailable_s") + row.Number("blocked_s")), line.Number("without_writes_s_mean"), 1e-5);
+                settled.Average(row => row.Number("unavailable_s") + row.Number("blocked_s")), line.Number("without_writes_s_mean"), 1e-5);
         }
     }
 

@@ -44,7 +44,7 @@ public sealed class LimitRecountTests(ITestOutputHelper output)
           if(greatest(avg(a.stranded), avg(b.stranded)) <= 0.1, avg(a.slowest + 0 * b.slowest), null) as recovered_s_mean_with,
           if(greatest(avg(a.stranded), avg(b.stranded)) <= 0.1, avg(b.slowest + 0 * a.slowest), null) as recovered_s_mean_without,
           avg(a.stranded) as not_recovered_share_with, avg(b.stranded) as not_recovered_share_without,
-          avg(b.endless) as endless_traffic_share_without, avg(coalesce(a.slowest > 1.25 * b.slowest, false)::int) as later_share,
+          avg(b.endless) as endless_traffic_share_without, avg(coalesce(a.slowest > 1.1 * b.slowest + 2, false)::int) as later_share,
           if("limit" = 'full_device', (select avg(full_device::int) from trials where protocol = 'v2'), null) as full_device_share
         from 'limits.csv' join trials b on b.protocol = "limit" and b.scenario < scenarios and advice != 'too_rare'
         join trials a on a.scenario = b.scenario and a.protocol = if("limit" = 'full_device', 'retention_bytes', 'v2')

@@ -39,6 +39,33 @@ public sealed class WhyTests
         Assert.InRange(timeline.Length, 2, 4);
     }
 
+    /// <summary>An experiment adds the same trials up in blocks, by code that <c>why</c> does not use.</summary>
+    [Theory]
+    [InlineData("disks", 7)]
+    [InlineData("failover", 14)]
+    public void Every_share_of_the_catalogue_is_an_event_that_happens_as_often_as_an_experiment_counts_it(string name, int leastSeen)
+    {
+        const int Scenarios = 1500;
+        var config = ConfigReader.Load(Golden.PathOf($"configs/{name}.json"));
+        var counted = new Lab(default).Get(new Experiment(ProtocolVersion.V15, new(config, Scenarios), Measure.Shares));
+        var drawn = new ScenarioBuffer(config.CreateSource());
+        var state = default(TrialState);
+        var trials = Enumerable.Range(0, Scenarios)
+            .Select(scenario => WatchedTrial.Run(ProtocolVersion.V15, drawn.Draw(scenario).Scenario, ref state)).ToList();
+
+        Assert.Superset(Measure.Named.Where(measure => measure.IsShare).ToHashSet(), Measure.Shares.ToHashSet());
+        Assert.InRange(Measure.Shares.Count(share => counted.TotalOf(share).Count > 0), leastSeen, Measure.Shares.Count);
+        Assert.All(Measure.Shares, share => Assert.Equal(
+            counted.TotalOf(share).Count, trials.Count(trial => BadEvent.Find(share.Key)!.AmountIn(trial) > 0)));
+    }
+
+    [Theory]
+    [InlineData("loses_data", "lost_writes")]
+    [InlineData("blocks_writes", "ever_blocked")]
+    [InlineData("unavailable", "ever_unavailable")]
+    public void A_documented_word_is_another_name_of_its_measure(string word, string key) =>
+        Assert.Same(BadEvent.Find(word), BadEvent.Find(key));
+
     /// <summary>
     /// For x + y > 1 on the unit square, a new x leaves the triangle with a chance of 1/3. Divided by the 1/2 that lies outside,
     /// that is a total effect of 2/3.
@@ -122,7 +149,7 @@ public sealed class WhyTests
     public void A_mixed_scenario_differs_in_only_one_factor()
     {
         var config = Config($"\"sampling\": \"random\", {Diagonal}");
-        var (mixer, question) = (new ScenarioMixer(config), new Question(ProtocolVersion.V2, BadEvent.All[0], null));
+        var (mixer, question) = (new ScenarioMixer(config), new Question(ProtocolVersion.V2, BadEvent.Listed[0], null));
         (double Rate, double OutageS) Draw(long scenario, long? rateFrom = null)
         {
             mixer.Begin(scenario).Replace(Factor.Of(config).Single(factor => factor.Name == "write_rate"), rateFrom ?? scenario);

@@ -1,0 +1,68 @@
+using WalSweep.Analysis.Measures;
+using WalSweep.Analysis.Trials;
+
+namespace WalSweep.Analysis.Why;
+
+/// <summary>Something bad that can happen in a trial: a share of the catalogue, or being slower than another version.</summary>
+/// <param name="Name">Its name on the command line.</param>
+/// <param name="Verb">What a version does then.</param>
+/// <param name="Share">The measure that counts it. Being slower has none.</param>
+internal sealed record BadEvent(string Name, string Verb, Measure? Share)
+{
+    private const double _negligibleTime = 0.01;
+
+    /// <summary>Needs a version to compare with. Its amount is the time that replicas lag.</summary>
+    public static BadEvent Slower { get; } = new("slower", "is slower", Share: null);
+
+    /// <summary>The events that <c>why</c> lists if it is given none. Some have a word of their own, besides their measure's key.</summary>
+    public static IReadOnlyList<BadEvent> Listed { get; } =
+    [
+        new("rebuilt", "rebuilds", Measure.Rebuilt),
+        new("not_recovered", "never recovers", Measure.NotRecovered),
+        Slower,
+        new("blocks_writes", "blocks writes", Measure.EverBlocked) { Size = TrialValues.BlockedS, Negligible = _negligibleTime },
+        new("unavailable", "has no primary", Measure.EverWithoutPrimary) { Size = TrialValues.UnavailableS, Negligible = _negligibleTime },
+        new("loses_data", "loses writes", Measure.Lost) { Size = TrialValues.LostEntries },
+    ];
+
+    /// <summary>The names to offer: the listed events, and the shares that a goal takes.</summary>
+    public static string[] Names { get; } =
+        [.. Listed.Select(listed => listed.Name).Union(Measure.Named.Where(measure => measure.IsShare).Select(share => share.Key))];
+
+    /// <summary>Whether the replica's recovery path explains it, rather than the faults alone.</summary>
+    public bool IsOfRecovery => Share is not { IsOfFailovers: true } && Share != Measure.Failover;
+
+    /// <summary>Another version avoids it if it has at most this share of the amount.</summary>
+    public double Negligible { get; private init; }
+
+    /// <summary>How much of it a trial has, in seconds or entries, if that can be told.</summary>
+    private TrialValue? Size { get; init; }
+
+    public static BadEvent Of(Measure share) =>
+        Listed.FirstOrDefault(listed => listed.Share == share) ?? new(share.Key, VerbOf(share), share);
+
+    public static BadEvent? Find(string name) => Listed.FirstOrDefault(listed => listed.Name == name)
+        ?? (Measure.Shares.Find(share => share.IsNamed(name)) is { } share ? Of(share) : null);
+
+    /// <summary>Its size in a trial. That is 1 if it has no size, and 0 if it does not happen.</summary>
+    public double AmountIn(in WatchedTrial trial)
+    {
+        if (Share is null)
+        {
+            return trial.LagS;
+        }
+
+        var finished = new FinishedTrial().PointAt([trial.Record], index: 0);
+        var happens = Share.Value!.In(finished) > 0;
+        return happens ? Size?.In(finished) ?? 1 : 0;
+    }
+
+    /// <summary>If people want more of a share, the event is that a scenario is not in it.</summary>
+    private static string VerbOf(Measure share) => share switch
+    {
+        _ when share == Measure.NoRebuild => "rebuilds or never recovers",
+        _ when share == Measure.WriteStall => "stalls writes for over a minute",
+        _ when share == Measure.Failover => "fails over",
+        _ => $"{(share.IsMoreBetter ? "does not count" : "counts")} as \"{share.Heading}\"",
+    };
+}
