@@ -131,9 +131,13 @@ public sealed partial class FolderTests
     private static IEnumerable<string> FoldersOf(string path) => Directory.EnumerateDirectories(Golden.PathOf(path))
         .Select(folder => Path.GetFileName(folder)).Except(["bin", "obj"]).Order(StringComparer.Ordinal);
 
-    /// <summary>The first cells of the table under the project's heading.</summary>
-    private static string[] ListedFolders(string project) =>
-        FirstCells(Golden.Read(Page).Split($"\n## src/{project}\n")[1].Split("\n## ")[0]);
+    /// <summary>The first cells of the table under the project's heading. The studies have a page of their own.</summary>
+    private static string[] ListedFolders(string project)
+    {
+        var studies = FirstCells(Golden.Read("src/Analysis/Studies/README.md")).Select(subject => $"Studies/{subject}");
+        var listed = FirstCells(Golden.Read(Page).Split($"\n## src/{project}\n")[1].Split("\n## ")[0]);
+        return [.. listed.SelectMany(folder => folder == "Studies" ? studies : [folder])];
+    }
 
     private static string[] FirstCells(string text) => [.. FirstCell().Matches(text).Select(match => match.Value)];
 

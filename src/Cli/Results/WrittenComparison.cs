@@ -1,5 +1,4 @@
 using WalSweep.Analysis.Experiments;
-using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Studies;
 using WalSweep.Analysis.Text;
 using WalSweep.Questions.Alternatives;

@@ -1,4 +1,3 @@
-using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Text;
 

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using WalSweep.Questions.Alternatives;
 using WalSweep.Questions.Goals;
 using WalSweep.Tests.Sweep.Config;
 

@@ -1,5 +1,5 @@
-using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Pages;
@@ -52,10 +52,16 @@ internal static class TableCells
             Text = harm.Count == 0 ? $"none in {NumberText.Count(harm.Trials)}" : NumberText.RarePercent((double)harm.Count / harm.Trials),
         };
 
-    /// <inheritdoc cref="EstimateCell.Share"/>
+    /// <summary>A share of scenarios, with its count and interval on hover.</summary>
     internal static ReportCell Share(long count, long trials)
     {
-        var share = EstimateCell.Share(count, trials);
-        return new(share.Text, "") { Detail = share.Detail };
+        if (trials == 0)
+        {
+            return new("–", "");
+        }
+
+        var interval = NumberText.Between(Proportion.Of(count, trials), NumberText.Percent) is { } ends ? $", 95 % interval {ends}" : "";
+        var detail = $"{NumberText.Count(count)} of {NumberText.Count(trials)}{interval}";
+        return new(NumberText.Percent((double)count / trials), "") { Detail = detail };
     }
 }

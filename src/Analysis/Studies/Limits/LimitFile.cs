@@ -1,4 +1,3 @@
-using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
@@ -11,35 +10,34 @@ internal static class LimitFile
 {
     internal static ReportTable Of(AdvisedLimits study, List<LimitEffect> effects)
     {
-        static EstimateCell Spelled(Change[] changes) => EstimateCell.Of(string.Join(' ', changes.Select(SpecText.Spelled)));
-        var columns = new EstimateColumns<LimitEffect>
+        static ReportColumn Words(string name, string? heading) => new(name, heading, IsNumber: false);
+        static ReportCell Spelled(Change[] changes) => ReportCell.Of(string.Join(' ', changes.Select(SpecText.Spelled)));
+        var columns = new TableColumns<LimitEffect>
         {
-            { "limit", "limit", ColumnRole.Key, effect => EstimateCell.Of(effect.Limit.Name) },
-            { "scenarios", "scenarios", effect => EstimateCell.Count(effect.Studied) },
-            { "affected", "affected", effect => EstimateCell.Count(effect.Affected) },
-            { "advice", "advice", ColumnRole.Remark, effect => EstimateCell.Of(Spelling.Of(study.VerdictOn(effect))) },
+            { Words("limit", "limit"), effect => ReportCell.Of(effect.Limit.Name) },
+            { "scenarios", "scenarios", effect => TableCells.Count(effect.Studied) },
+            { "affected", "affected", effect => TableCells.Count(effect.Affected) },
+            { Words("advice", "advice"), effect => ReportCell.Of(Spelling.Of(study.VerdictOn(effect))) },
         };
-        void AddMeans(Measure measure)
+        void AddShare(string name, Func<LimitEffect, double> shareOf) =>
+            columns.Add(name, heading: null, effect => TableCells.Number(shareOf(effect), ""));
+
+        foreach (var measure in FinalCosts.Measures)
         {
             var cost = CostWords.Of(measure);
-            EstimateCell Mean(MeanCost side) => new(cost.TextOf(side), side.IsEndless ? double.NaN : side.Mean);
+            ReportCell Mean(MeanCost side) => TableCells.Number(side.IsEndless ? double.NaN : side.Mean, cost.TextOf(side));
             columns.Add($"{cost.Name}_with", measure.Heading, effect => Mean(effect[measure].With));
             columns.Add($"{cost.Name}_without", $"{measure.Heading} without it", effect => Mean(effect[measure].Without));
         }
 
-        void AddEndlessShares(string name, Measure kind)
-        {
-            columns.Add($"{name}_with", null, effect => new("", effect[kind].With.EndlessShare));
-            columns.Add($"{name}_without", null, effect => new("", effect[kind].Without.EndlessShare));
-        }
-
-        Array.ForEach(FinalCosts.Measures, AddMeans);
-        AddEndlessShares("endless_stop_share", Measure.MeanStall);
-        AddEndlessShares("endless_traffic_share", Measure.MeanSent);
-        columns.Add("full_device_share", null, effect => new("", effect.FullDeviceShare ?? double.NaN));
-        columns.Add("changes_with", null, ColumnRole.Remark, effect => Spelled(LimitTrials.SidesOf(effect.Limit, study).With));
-        columns.Add("changes_without", null, ColumnRole.Remark, effect => Spelled(LimitTrials.SidesOf(effect.Limit, study).Without));
-        columns.Add("later_share", null, effect => new("", effect.LaterShare));
-        return columns.Of(effects, _ => null).ToReport(LimitSlide.Name, "What each limit does") with { IsFileOnly = true };
+        AddShare("endless_stop_share_with", effect => effect[Measure.MeanStall].With.EndlessShare);
+        AddShare("endless_stop_share_without", effect => effect[Measure.MeanStall].Without.EndlessShare);
+        AddShare("endless_traffic_share_with", effect => effect[Measure.MeanSent].With.EndlessShare);
+        AddShare("endless_traffic_share_without", effect => effect[Measure.MeanSent].Without.EndlessShare);
+        AddShare("full_device_share", effect => effect.FullDeviceShare ?? double.NaN);
+        columns.Add(Words("changes_with", null), effect => Spelled(LimitTrials.SidesOf(effect.Limit, study).With));
+        columns.Add(Words("changes_without", null), effect => Spelled(LimitTrials.SidesOf(effect.Limit, study).Without));
+        AddShare("later_share", effect => effect.LaterShare);
+        return columns.Of(LimitSlide.Name, "What each limit does", effects) with { IsFileOnly = true };
     }
 }

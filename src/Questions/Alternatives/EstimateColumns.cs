@@ -1,6 +1,6 @@
 using System.Collections;
 
-namespace WalSweep.Analysis.Charts;
+namespace WalSweep.Questions.Alternatives;
 
 /// <summary>Builds an <see cref="EstimateTable"/>. Each column comes with the function that makes its cell.</summary>
 internal sealed class EstimateColumns<TRow> : IEnumerable

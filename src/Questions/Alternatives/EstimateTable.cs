@@ -1,10 +1,10 @@
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Text;
 
-namespace WalSweep.Analysis.Charts;
+namespace WalSweep.Questions.Alternatives;
 
 /// <summary>
-/// What each of some alternatives costs: a row for each, with its keys and its estimates. <c>EstimateChart</c> draws it, and
+/// What each of some alternatives costs: a row for each, with its keys and its estimates. <see cref="EstimateChart"/> draws it, and
 /// <c>EstimateWriter</c> writes it for a file, a page or a terminal.
 /// </summary>
 internal sealed record EstimateTable(IReadOnlyList<EstimateColumn> Columns, IReadOnlyList<EstimateRow> Rows)
@@ -139,16 +139,4 @@ internal sealed record EstimateCell(string Text, double Value = double.NaN)
     public static EstimateCell Count(long count) => new(NumberText.Count(count), count);
 
     public static EstimateCell Percent(double share) => Of(share, NumberText.Percent);
-
-    /// <summary>A share of scenarios, with its count and interval on hover.</summary>
-    public static EstimateCell Share(long count, long trials)
-    {
-        if (trials == 0)
-        {
-            return new("–");
-        }
-
-        var interval = NumberText.Between(Proportion.Of(count, trials), NumberText.Percent) is { } ends ? $", 95 % interval {ends}" : "";
-        return Percent((double)count / trials) with { Detail = $"{NumberText.Count(count)} of {NumberText.Count(trials)}{interval}" };
-    }
 }

@@ -1,7 +1,7 @@
-using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
 
-namespace WalSweep.Analysis.Pages;
+namespace WalSweep.Questions.Alternatives;
 
 /// <summary>Writes an <see cref="EstimateTable"/> for a page, a file or a terminal.</summary>
 internal static class EstimateWriter

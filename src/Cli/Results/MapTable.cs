@@ -3,7 +3,7 @@ using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
 
-namespace WalSweep.Analysis.Studies;
+namespace WalSweep.Cli;
 
 /// <summary>The cells of one map as a table: outcomes and recovery times, a row for each cell and version with trials.</summary>
 internal static class MapTable
