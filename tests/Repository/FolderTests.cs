@@ -55,14 +55,11 @@ public sealed partial class FolderTests
     public void Drawing_knows_no_study() =>
         TypeUses.AssertNone((user, used) => user.IsIn("src/Analysis/Drawing") && used.IsIn("src/Analysis/Studies"));
 
-    /// <summary>The search of <c>check</c> alters single scenarios, and runs without a report.</summary>
+    /// <summary>The search of <c>check</c> alters single scenarios, and runs without a lab.</summary>
     [Fact]
-    public void Only_the_lab_and_the_search_for_faults_create_the_trials_of_a_version()
-    {
-        var files = Directory.GetFiles(Golden.PathOf("src"), "*.cs", SearchOption.AllDirectories)
-            .Where(file => File.ReadAllText(file).Contains($"new {nameof(VersionTrials)}(", StringComparison.Ordinal));
-        Assert.Equal(["ExperimentTrials.cs", "SharedTrials.cs", "SweepSearch.cs"], files.Select(Path.GetFileName).Order());
-    }
+    [Heavy]
+    public void Only_the_lab_and_the_search_for_faults_create_the_trials_of_a_version() =>
+        Assert.Equal(["ExperimentTrials", "Lab", "SharedTrials", "SweepSearch"], TypeUses.CreatorsOf(typeof(VersionTrials)));
 
     [Theory]
     [Heavy]

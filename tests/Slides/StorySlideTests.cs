@@ -199,7 +199,8 @@ public sealed class StorySlideTests
     [Fact]
     public void The_title_of_the_steps_quotes_the_two_versions_and_no_design_between_them()
     {
-        var chart = _nvme.Value.Report.Findings.Steps!;
+        var findings = _nvme.Value.Report.Findings;
+        var chart = findings.Get(new StepStudy(findings))!;
         var ofV2 = chart.Table.PlannedRows[^1][Measure.NeverResumes];
         Assert.True(chart.Table.PlannedRows.Max(row => row[Measure.NeverResumes]) > 2 * ofV2);
         MessageAssert.Names(chart.Title, $"Against V1.5, V2 raises permanent write stops* from none to {NumberText.Percent(ofV2)}");

@@ -1,7 +1,5 @@
-using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Parquet;
 using WalSweep.Sweep.Rows;
-using WalSweep.Sweep.Space;
 using static WalSweep.Sweep.Space.VolumeParameters;
 using static WalSweep.Sweep.Space.WeatherParameters;
 

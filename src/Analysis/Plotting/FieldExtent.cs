@@ -1,6 +1,5 @@
 using WalSweep.Analysis.Maps;
 using WalSweep.Sweep.Parquet;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Plotting;
 

@@ -1,6 +1,5 @@
 using WalSweep.Analysis.Maps;
 using WalSweep.Sweep.Rows;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Plotting;
 

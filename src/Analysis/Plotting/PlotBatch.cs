@@ -1,8 +1,6 @@
 using System.Runtime.CompilerServices;
 using WalSweep.Analysis.Measures;
-using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Rows;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Plotting;
 

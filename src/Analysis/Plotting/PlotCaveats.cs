@@ -1,7 +1,3 @@
-using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Space;
-
 namespace WalSweep.Analysis.Plotting;
 
 /// <summary>Says when a plot selects or mixes rows in a way that a reader would not expect.</summary>

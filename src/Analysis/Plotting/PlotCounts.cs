@@ -1,8 +1,5 @@
-using WalSweep.Analysis.Text;
-using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Running;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Plotting;
 

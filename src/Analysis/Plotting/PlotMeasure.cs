@@ -1,8 +1,6 @@
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Measures;
-using WalSweep.Analysis.Text;
 using WalSweep.Readers.Files;
-using WalSweep.Sweep.Config;
 
 namespace WalSweep.Analysis.Plotting;
 

@@ -1,5 +1,3 @@
-using WalSweep.Sweep.Config;
-
 namespace WalSweep.Analysis.Plotting;
 
 /// <summary>What to plot. Each property is an option of <c>walsweep plot</c>, and an empty request draws the regions.</summary>

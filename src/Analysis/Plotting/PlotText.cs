@@ -1,4 +1,3 @@
-using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Rows;
 
 namespace WalSweep.Analysis.Plotting;

@@ -1,5 +1,3 @@
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Space;
 using static WalSweep.Sweep.Space.VolumeParameters;
 
 namespace WalSweep.Analysis.Plotting;

@@ -1,9 +1,7 @@
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Measures;
-using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Parquet;
 using WalSweep.Sweep.Rows;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Plotting;
 

@@ -1,7 +1,5 @@
 using System.Runtime.CompilerServices;
 using WalSweep.Readers.Files;
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Plotting;
 

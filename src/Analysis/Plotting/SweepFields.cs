@@ -1,8 +1,5 @@
-using WalSweep.Analysis.Text;
 using WalSweep.Readers.Files;
-using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Rows;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Plotting;
 

@@ -1,4 +1,3 @@
-using WalSweep.Sweep.Space;
 using AxisUnit = WalSweep.Analysis.Maps.AxisUnit;
 using Interval = WalSweep.Analysis.Statistics.Interval;
 

@@ -1,6 +1,4 @@
 using System.Text.RegularExpressions;
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Text;
 

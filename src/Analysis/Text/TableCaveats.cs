@@ -1,5 +1,3 @@
-using WalSweep.Sweep.Space;
-
 namespace WalSweep.Analysis.Text;
 
 /// <summary>What a reader must know about a sweep to read its recovery times and blocked writes.</summary>

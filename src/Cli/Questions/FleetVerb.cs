@@ -97,7 +97,7 @@ internal sealed class FleetVerb() : Verb(FleetSpec.Key, $"walsweep fleet {Shippe
             .. from goal in study.Goals
                where goal.Version.Equals(study.Main)
                from value in goal.Values
-               where value is DurabilityChange or SettingChange { Setting.SectionKey: ConfigKeys.Parameters }
+               where value is SettingChange { Setting.SectionKey: ConfigKeys.Parameters }
                from word in new[] { "--set", $"{goal.Class.Name}.{value.Key}={value.Text}" }
                select word,
         ];

@@ -22,7 +22,7 @@ internal sealed class WhyVerb() : Verb("why", "walsweep why boundaries v1_5 not_
     {
         var config = new ConfigArguments(SweepArguments.Config()) { HasCount = false, HasProtocols = false };
         var version = OptionalArgument("VERSION", "A version or a variant. [default: v2]");
-        var badEvent = OptionalArgument("EVENT", $"One of {Events}. Without it, the first six are listed briefly.");
+        var badEvent = OptionalArgument("EVENT", $"One of {Events}, or another share. Without it, the first six are listed briefly.");
         var than = TextOption("--than", "VERSION", "Counts only what this version avoids. [default for slower and the list: v1_5]");
         var (folder, threads) =
             (SweepArguments.Out("Writes the examples, their timelines and a chart of the effects here."), SweepArguments.Threads());

@@ -97,7 +97,7 @@ internal sealed class WrittenComparison(ResultsLayout layout, ComparisonQuestion
         _lab = new(stop);
         return InParallel.Within<IComparison>(request.Threads, () => question is GoalQuestion search
             ? GoalAnswer.Run(config, search, swept, _lab)
-            : ValueComparison.Run(config, question, swept, _lab, stop));
+            : ValueComparison.Run(config, question, swept, _lab));
     }
 
     private void Give(IComparison comparison)

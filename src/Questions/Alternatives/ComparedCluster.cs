@@ -1,7 +1,3 @@
-using WalSweep.Analysis.Text;
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
-
 namespace WalSweep.Questions.Alternatives;
 
 /// <summary>Says in one line which cluster a comparison is about: what is set, what has its default, and what is averaged over.</summary>

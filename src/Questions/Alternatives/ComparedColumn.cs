@@ -1,5 +1,4 @@
 using WalSweep.Analysis.Measures;
-using WalSweep.Analysis.Text;
 
 namespace WalSweep.Questions.Alternatives;
 

@@ -1,6 +1,5 @@
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Measures;
-using WalSweep.Sweep.Config;
 
 namespace WalSweep.Questions.Alternatives;
 

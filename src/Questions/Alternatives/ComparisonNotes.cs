@@ -1,10 +1,6 @@
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Studies;
-using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Questions.Alternatives;
 

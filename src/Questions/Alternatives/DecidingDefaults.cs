@@ -1,9 +1,6 @@
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Studies;
-using WalSweep.Analysis.Text;
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
 using static WalSweep.Analysis.Trials.Margins;
 
 namespace WalSweep.Questions.Alternatives;

@@ -1,6 +1,5 @@
 using SkiaSharp;
 using WalSweep.Analysis.Charts;
-using WalSweep.Analysis.Text;
 using WalSweep.Slides;
 
 namespace WalSweep.Questions.Alternatives;

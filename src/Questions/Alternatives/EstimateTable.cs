@@ -1,5 +1,4 @@
 using WalSweep.Analysis.Statistics;
-using WalSweep.Analysis.Text;
 
 namespace WalSweep.Questions.Alternatives;
 

@@ -3,11 +3,7 @@ using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Studies;
-using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Running;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Questions.Alternatives;
 
@@ -66,9 +62,9 @@ internal sealed record ValueComparison(
         (int)Math.Min(sweep.Count, Math.Max(WorkBudget.Scenarios, swept / _sweptPerCompared));
 
     /// <exception cref="OperationCanceledException">Cancellation was requested.</exception>
-    public static ValueComparison Run(
-        SweepConfig config, ComparisonQuestion question, long swept, Lab lab, CancellationToken stop)
+    public static ValueComparison Run(SweepConfig config, ComparisonQuestion question, long swept, Lab lab)
     {
+        var stop = lab.Stop;
         var sweep = WithComparedVersions(config, question);
 
         // Much of the search uses one thread, so it runs beside the experiments.

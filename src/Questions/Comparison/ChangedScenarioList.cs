@@ -1,5 +1,3 @@
-using WalSweep.Analysis.Text;
-
 namespace WalSweep.Questions.Comparison;
 
 /// <summary>Writes a line of CSV for each scenario whose listed marks changed. There may be millions, so none is kept.</summary>

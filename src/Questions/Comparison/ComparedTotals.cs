@@ -1,7 +1,6 @@
 using System.Runtime.CompilerServices;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
-using WalSweep.Analysis.Text;
 using WalSweep.Questions.Alternatives;
 
 namespace WalSweep.Questions.Comparison;
@@ -32,7 +31,8 @@ internal sealed class ComparedTotals
 
     public string MeansNote() => RecoveredByBoth == 0
         ? "There are no means, because no scenario recovers on both sides."
-        : $"Means cover the {NumberText.Counted(RecoveredByBoth, "scenario")} that both sides recover. So does the longest stall.";
+        : $"Means cover the {NumberText.Counted(RecoveredByBoth, "scenario")} that both sides recover."
+            + (this[Measure.LongestStall] > 0 ? " So does the longest stall." : "");
 
     /// <summary>Adds a block of trials, which must be small enough for the stack.</summary>
     public void Add(TrialColumn own, TrialColumn other, int first, int count)

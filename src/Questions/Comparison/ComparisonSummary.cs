@@ -1,4 +1,3 @@
-using WalSweep.Analysis.Text;
 using WalSweep.Questions.Timeline;
 using WalSweep.Sweep.Rows;
 using WalSweep.Sweep.Scenarios;

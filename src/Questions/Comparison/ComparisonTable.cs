@@ -1,5 +1,4 @@
 using WalSweep.Analysis.Measures;
-using WalSweep.Analysis.Text;
 using WalSweep.Questions.Timeline;
 using WalSweep.Sweep.Rows;
 using WalSweep.Sweep.Scenarios;

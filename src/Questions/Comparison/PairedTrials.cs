@@ -1,6 +1,5 @@
 using System.Runtime.CompilerServices;
 using WalSweep.Analysis.Statistics;
-using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Questions.Comparison;
 

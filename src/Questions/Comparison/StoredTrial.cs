@@ -1,6 +1,5 @@
 using System.Runtime.CompilerServices;
 using WalSweep.Analysis.Measures;
-using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Questions.Comparison;
 
@@ -13,12 +12,14 @@ internal struct StoredTrial
     /// <summary><see cref="TrialValues.SlowestS"/>.</summary>
     public double SlowestS;
     public double WithoutWritesS;
+
     /// <summary>Single precision saves memory, and is enough for a comparison with a margin.</summary>
     public float LostEntries, ReturnedEntries;
     public int Rebuilds;
 
     /// <summary>The marks that need no second trial.</summary>
     public Marks Marks;
+
     /// <summary>If so, <see cref="WithoutWritesS"/> is only a lower bound, so no other pause counts as longer.</summary>
     public bool MayBeStuck;
 

@@ -1,6 +1,5 @@
 using System.Runtime.CompilerServices;
 using WalSweep.Analysis.Measures;
-using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Parquet;
 using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Rows;

@@ -1,7 +1,5 @@
-using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Rows;
 using WalSweep.Sweep.Running;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Questions.Comparison;
 

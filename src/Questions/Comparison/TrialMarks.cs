@@ -1,5 +1,3 @@
-using WalSweep.Analysis.Trials;
-
 namespace WalSweep.Questions.Comparison;
 
 /// <summary>What went wrong in a trial. A graver mark has a higher bit, so the worse of two trials has the larger number.</summary>

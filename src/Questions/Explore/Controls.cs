@@ -1,10 +1,6 @@
 using System.Text.Json.Nodes;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Studies;
-using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Questions.Explore;
 

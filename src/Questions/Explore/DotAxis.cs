@@ -1,8 +1,5 @@
 using WalSweep.Analysis.Maps;
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Sampling;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Questions.Explore;
 

@@ -4,9 +4,7 @@ using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Studies;
 using WalSweep.Questions.Timeline;
 using WalSweep.Readers.Files;
-using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Replay;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Questions.Explore;
 

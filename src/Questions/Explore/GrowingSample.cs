@@ -4,10 +4,7 @@ using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Studies;
-using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Trials;
 using WalSweep.Questions.Timeline;
-using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Replay;
 using WalSweep.Sweep.Running;
 

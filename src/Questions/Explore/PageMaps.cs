@@ -2,10 +2,6 @@ using System.Text.Json.Nodes;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Studies;
-using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
 using static WalSweep.Questions.Explore.Explorer;
 
 namespace WalSweep.Questions.Explore;

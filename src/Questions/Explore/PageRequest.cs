@@ -1,8 +1,6 @@
 using System.Collections.Specialized;
 using System.Text.RegularExpressions;
 using WalSweep.Analysis.Charts;
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Questions.Explore;
 

@@ -1,6 +1,5 @@
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Maps;
-using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Questions.Explore;
 

@@ -1,5 +1,3 @@
-using WalSweep.Sweep.Config;
-
 namespace WalSweep.Questions.Explore;
 
 /// <summary>What the server remembers of one open page. Use it only within its <see cref="Turn"/>.</summary>

@@ -1,8 +1,6 @@
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Studies;
-using WalSweep.Analysis.Trials;
 using WalSweep.Questions.Goals;
-using WalSweep.Sweep.Config;
 using static WalSweep.Sweep.Space.VolumeParameters;
 
 namespace WalSweep.Questions.Fleet;
@@ -68,7 +66,10 @@ internal sealed record ClassGoal(VolumeClass Class, List<GoalRow> Rows, Change[]
         }
 
         var roomy = new GoalSearch(trials.For(trials.Sweep, largest), question.Setting, question.WithChange).Run();
-        if ((roomy.IsMet ? new(GoalRowKind.Changed, roomy) : new GoalChanges(roomy).Find()) is not { } row)
+        var row = roomy.IsMet ? new(GoalRowKind.Changed, roomy) : new GoalChanges(roomy).Find();
+
+        // The years of the versions are compared, so all must keep the config's durability.
+        if (row is null || row.Changes.Exists(change => change is DurabilityChange))
         {
             return null;
         }

@@ -1,7 +1,5 @@
 using WalSweep.Analysis.Measures;
 using WalSweep.Questions.Alternatives;
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
 using static WalSweep.Sweep.Space.VolumeParameters;
 
 namespace WalSweep.Questions.Fleet;

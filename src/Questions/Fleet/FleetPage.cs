@@ -1,8 +1,6 @@
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
-using WalSweep.Analysis.Text;
-using WalSweep.Sweep.Config;
 
 namespace WalSweep.Questions.Fleet;
 

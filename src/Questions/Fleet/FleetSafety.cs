@@ -1,8 +1,6 @@
 using WalSweep.Analysis.Measures;
 using WalSweep.Questions.Alternatives;
-using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Running;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Questions.Fleet;
 

@@ -1,11 +1,8 @@
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
-using WalSweep.Analysis.Trials;
 using WalSweep.Questions.Alternatives;
 using WalSweep.Questions.Goals;
-using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Running;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Questions.Fleet;
 

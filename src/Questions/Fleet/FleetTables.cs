@@ -1,6 +1,5 @@
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
-using WalSweep.Analysis.Text;
 using WalSweep.Questions.Goals;
 
 namespace WalSweep.Questions.Fleet;

@@ -1,8 +1,5 @@
 using WalSweep.Analysis.Measures;
-using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Trials;
 using WalSweep.Questions.Goals;
-using WalSweep.Sweep.Config;
 
 namespace WalSweep.Questions.Fleet;
 

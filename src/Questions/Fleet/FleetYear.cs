@@ -2,8 +2,6 @@ using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Studies;
 using WalSweep.Questions.Alternatives;
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Questions.Fleet;
 
@@ -73,7 +71,8 @@ internal sealed record FleetYear(List<FleetPart> Parts)
     /// <summary>A version that streams is assumed to have a link for that. So its rebuilds run again without one.</summary>
     public FleetYear WithSharedLink(Lab lab)
     {
-        SweepConfig Shared(SweepConfig config) => ChangeList.With(config, config.Protocols.First(Version.Equals), [ChangeList.SharedLink]);
+        SweepConfig Shared(SweepConfig config) =>
+            ChangeList.With(config, config.Protocols.First(Version.Equals), [RecommendedChanges.StreamOnSharedLink]);
         var streamed = Parts.FindAll(part => part.StreamsOnOwnLink);
         if (streamed.Count == 0)
         {

@@ -1,10 +1,7 @@
 using System.Text.RegularExpressions;
 using WalSweep.Analysis.Measures;
-using WalSweep.Analysis.Text;
 using WalSweep.Questions.Alternatives;
 using WalSweep.Readers.Files;
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
 using AxisUnit = WalSweep.Analysis.Maps.AxisUnit;
 
 namespace WalSweep.Questions.Goals;

@@ -2,11 +2,7 @@ using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
-using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Trials;
 using WalSweep.Questions.Alternatives;
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Questions.Goals;
 
@@ -69,7 +65,7 @@ internal sealed record GoalAnswer(SweepConfig Sweep, GoalQuestion Question, int 
             string ChangesOf(ComparedRow tried) => string.Join(' ', owners[tried].Changes.Select(change => $"{change.Key}={change.Text}"));
             columns.Add("changes", null, tried => EstimateCell.Of(ChangesOf(tried)));
             bool MeetsGoal(ComparedRow tried) => owners[tried].Search.Includes(GoalTrials.ValueOf(tried));
-        columns.Add("meets_goal", null, tried => EstimateCell.Of(MeetsGoal(tried) ? "true" : "false"));
+            columns.Add("meets_goal", null, tried => EstimateCell.Of(MeetsGoal(tried) ? "true" : "false"));
             return columns.Of(owners.Keys, tried => tried.Version).ToReport(ValueComparison.Name, "");
         }
     }

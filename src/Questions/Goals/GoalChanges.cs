@@ -1,7 +1,5 @@
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Studies;
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
 using static WalSweep.Analysis.Trials.Margins.OfDefaults;
 
 namespace WalSweep.Questions.Goals;

@@ -1,9 +1,7 @@
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Studies;
-using WalSweep.Analysis.Text;
 using WalSweep.Questions.Alternatives;
-using WalSweep.Sweep.Config;
 
 namespace WalSweep.Questions.Goals;
 
@@ -89,7 +87,7 @@ internal sealed record GoalRow(GoalRowKind Kind, GoalSearch Search, params List<
         [
             own,
             own.AvoidsHarm ? new(GoalRowKind.IgnoringHarm, meeting) : null,
-            mayShareLink ? OnSharedLink(SearchIn(ChangeList.With(sweep, own.Version, [ChangeList.SharedLink]))) : null,
+            mayShareLink ? OnSharedLink(SearchIn(ChangeList.With(sweep, own.Version, [RecommendedChanges.StreamOnSharedLink]))) : null,
             new GoalChanges(own.Search).Find(),
         ];
         return [.. rows.OfType<GoalRow>()];
@@ -101,7 +99,7 @@ internal sealed record GoalRow(GoalRowKind Kind, GoalSearch Search, params List<
                 return null;
             }
 
-            var row = Offer(GoalRowKind.SharedLink, shared.Run(), ChangeList.SharedLink);
+            var row = Offer(GoalRowKind.SharedLink, shared.Run(), RecommendedChanges.StreamOnSharedLink);
             bool IsKept(IndexRange range) => row.Search.Ranges.Exists(other => other.First <= range.First && other.Last >= range.Last);
             return own.Search.Ranges.TrueForAll(IsKept) ? null : row;
         }

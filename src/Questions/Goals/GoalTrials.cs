@@ -2,11 +2,8 @@ using System.Collections.Concurrent;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Studies;
-using WalSweep.Analysis.Trials;
 using WalSweep.Questions.Alternatives;
-using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Sampling;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Questions.Goals;
 

@@ -1,7 +1,3 @@
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
-
 namespace WalSweep.Questions.RuleOrder;
 
 /// <summary>The smallest things that a team can do to get from one version to another.</summary>

@@ -1,6 +1,4 @@
 using WalSweep.Analysis.Checking;
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Config;
 
 namespace WalSweep.Questions.RuleOrder;
 

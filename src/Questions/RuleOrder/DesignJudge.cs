@@ -1,7 +1,6 @@
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Studies;
-using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Questions.RuleOrder;
 

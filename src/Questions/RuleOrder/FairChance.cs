@@ -1,5 +1,3 @@
-using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Scenarios;
 
 namespace WalSweep.Questions.RuleOrder;

@@ -16,7 +16,7 @@ internal sealed record RouteColumn(Measure Measure, string Name, string Brief)
         new(Measure.ByAccident, "rebuilt_by_accident_share", "by accident"),
         new(Measure.FirstMedian, Measure.FirstMedian.Name, Measure.FirstMedian.Heading),
         new(Measure.WithoutWrites, Measure.WithoutWrites.Name, "without writes"),
-        new(Measure.WalKept, Measure.WalKept.Name, Measure.WalKept.Heading),
+        new(Measure.MeanPeakWal, Measure.MeanPeakWal.Name, Measure.MeanPeakWal.Heading),
     ];
 
     /// <summary>A row for each step, with what it changes.</summary>

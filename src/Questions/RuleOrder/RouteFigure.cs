@@ -1,7 +1,5 @@
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Measures;
-using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Questions.RuleOrder;
 

@@ -1,6 +1,3 @@
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Space;
-
 namespace WalSweep.Questions.RuleOrder;
 
 /// <summary>Changes that are made together, and the design after them.</summary>

@@ -1,9 +1,6 @@
 using System.Text.Json.Nodes;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Measures;
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Questions.RuleOrder;
 

@@ -2,11 +2,8 @@ using System.Diagnostics;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Studies;
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Running;
 using WalSweep.Sweep.Scenarios;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Questions.RuleOrder;
 
@@ -132,7 +129,7 @@ internal sealed class RulesStudy
     {
         var v2 = Design.Of(ProtocolVersion.V2);
         var sweep = _question.Config.With([ProtocolVersion.V2]).EndingAt(_question.Scenarios);
-        var study = Lab.OfReport(folder: null, _stop).Get(new LimitStudy(sweep))!;
+        var study = Lab.OfReport(folder: null, _stop).Get(new AdvisedLimitsStudy(sweep))!;
 
         var advised = study.SettingChanges;
         var effect = advised.Count == 0 ? null : _reporting.EffectOf(v2.With(advised), v2);

@@ -1,6 +1,5 @@
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Measures;
-using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Questions.RuleOrder;
 

@@ -1,7 +1,3 @@
-using WalSweep.Analysis.Text;
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
-
 namespace WalSweep.Questions.Server;
 
 /// <summary>The values that decide a server's answer: those that its config sets, and the defaults for the others.</summary>

@@ -1,6 +1,3 @@
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
-
 namespace WalSweep.Questions.Server;
 
 /// <summary>One outage of a server, and the parameters of its volumes. The server is replica 1 of each.</summary>

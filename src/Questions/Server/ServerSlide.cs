@@ -1,5 +1,4 @@
 using WalSweep.Analysis.Charts;
-using WalSweep.Analysis.Text;
 using WalSweep.Slides;
 
 namespace WalSweep.Questions.Server;

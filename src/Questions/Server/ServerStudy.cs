@@ -1,8 +1,5 @@
 using WalSweep.Analysis.Statistics;
-using WalSweep.Analysis.Text;
-using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Running;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Questions.Server;
 

@@ -1,6 +1,3 @@
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
-
 namespace WalSweep.Questions.Server;
 
 /// <summary>How the volumes of a server take turns.</summary>

@@ -1,6 +1,3 @@
-using WalSweep.Analysis.Text;
-using WalSweep.Sweep.Space;
-
 namespace WalSweep.Questions.Sizing;
 
 /// <summary>Sentences shared by all answers about a cluster. <paramref name="isDecimal"/> applies to sizes other than retentions.</summary>

@@ -1,7 +1,5 @@
 using System.Text.Json.Nodes;
 using WalSweep.Readers;
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Questions.Sizing;
 

@@ -1,5 +1,3 @@
-using WalSweep.Analysis.Text;
-
 namespace WalSweep.Questions.Sizing;
 
 /// <summary>What a rebuild needs, under one of WalSweep's versions. Real servers have their own advice.</summary>

@@ -1,5 +1,3 @@
-using WalSweep.Analysis.Text;
-
 namespace WalSweep.Questions.Sizing;
 
 /// <summary>How long the free space for the log lasts, and which sizes fit in it.</summary>

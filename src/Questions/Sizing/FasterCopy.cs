@@ -1,5 +1,3 @@
-using WalSweep.Analysis.Trials;
-
 namespace WalSweep.Questions.Sizing;
 
 /// <summary>A copy that ends much sooner than the catch-up of an outage.</summary>

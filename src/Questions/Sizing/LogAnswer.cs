@@ -1,4 +1,3 @@
-using WalSweep.Analysis.Text;
 using WalSweep.Readers;
 using WalSweep.Sweep.Sampling;
 

@@ -1,5 +1,4 @@
 using WalSweep.Analysis.Counting;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Questions.Sizing;
 

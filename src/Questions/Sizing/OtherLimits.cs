@@ -1,5 +1,3 @@
-using WalSweep.Sweep.Space;
-
 namespace WalSweep.Questions.Sizing;
 
 /// <summary>A setting besides the retention that must change for the advice to work. The value uses config syntax.</summary>

@@ -1,6 +1,3 @@
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
-
 namespace WalSweep.Questions.Sizing;
 
 /// <summary>An outage, with its start time if there is a write history.</summary>

@@ -1,5 +1,3 @@
-using WalSweep.Analysis.Text;
-
 namespace WalSweep.Questions.Sizing;
 
 /// <summary>The unit of retentions in an answer, matching the question's.</summary>

@@ -1,5 +1,4 @@
 using WalSweep.Readers;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Questions.Sizing;
 

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Questions.Sizing;
 

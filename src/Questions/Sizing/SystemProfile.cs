@@ -1,7 +1,4 @@
 using System.Text.RegularExpressions;
-using WalSweep.Analysis.Text;
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Questions.Sizing;
 

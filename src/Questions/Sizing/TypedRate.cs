@@ -1,6 +1,4 @@
 using WalSweep.Readers;
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Questions.Sizing;
 

@@ -1,8 +1,5 @@
-using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Replay;
 using WalSweep.Sweep.Rows;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Questions.Timeline;
 

@@ -1,6 +1,4 @@
 using WalSweep.Analysis.Counting;
-using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Replay;
 using WalSweep.Sweep.Rows;
 

@@ -175,7 +175,7 @@ public sealed class ValueComparisonTests
     internal static ValueComparison Compare(string words, params string[] settings)
     {
         var sweep = Changed(settings);
-        return ValueComparison.Run(sweep, ComparisonReader.Read(sweep, words.Split(' '))!, sweep.Count, new(default), default);
+        return ValueComparison.Run(sweep, ComparisonReader.Read(sweep, words.Split(' '))!, sweep.Count, new(default));
     }
 
     internal static string CsvOf(ValueComparison comparison) =>

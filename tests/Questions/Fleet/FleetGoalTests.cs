@@ -73,6 +73,18 @@ public sealed class FleetGoalTests
         Assert.InRange(goal.Values.Single().Number, 45, 54);
     }
 
+    /// <summary>Only a quorum would meet this goal. A year with one would make V1.5 seem to stall less than V2.</summary>
+    [Fact]
+    public void Every_year_keeps_the_durability_of_the_config()
+    {
+        ConfigChange[] changes = [ConfigChange.OfVersions("v1_5"), ConfigArguments.SettingOf("durability=sync_all")];
+        var fleet = FleetReader.Load(FleetRun.Shipped, changes).Only(["db", "deploy"]);
+
+        var parts = FleetRun.Of(fleet, "retention_bytes", "write_stall=0").Years.Single().Parts;
+
+        Assert.Equal([Durability.SyncAll], parts.SelectMany(part => part.Experiment.Config.Durability.Modes).Distinct());
+    }
+
     private static FleetSpec Shipped(string[] only, params string[] settings) =>
         FleetReader.Load(FleetRun.Shipped, [ConfigChange.OfVersions("v2"), .. settings.Select(ConfigArguments.SettingOf)]).Only(only);
 }

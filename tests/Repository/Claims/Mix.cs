@@ -38,7 +38,7 @@ internal sealed class Mix(SweepConfig sweep, Dictionary<ParameterDefinition, Par
     }
 
     public ExperimentResult Run(ProtocolVersion version) =>
-        new Lab(default).Run(version, new Lab(default).Get(new SampleStudy(Config.With([version]))));
+        new Lab(default).ResultOf(version, new Lab(default).Get(new SampleStudy(Config.With([version]))));
 
     /// <summary>What a report's search for harmful sequences finds.</summary>
     public VersionResult Search(ProtocolVersion version)

@@ -24,7 +24,7 @@ public sealed class PublishedClaimsTests
         new("V2 recommended recovers sooner than V2", mix => mix.Run(_ours)[Measure.FirstMean] < mix.Run(_v2)[Measure.FirstMean]),
         new(_notInReadme, mix => KeepingSavesMost(mix)),
         new("Copying beyond the break-even gap needs less WAL than always replaying",
-            mix => mix.Run(_ours)[Measure.WalKept] < mix.Run(KeepingWal)[Measure.WalKept]),
+            mix => mix.Run(_ours)[Measure.MeanPeakWal] < mix.Run(KeepingWal)[Measure.MeanPeakWal]),
     ];
 
     private static readonly Claim[] _withAnyTail =

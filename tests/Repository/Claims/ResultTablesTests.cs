@@ -55,7 +55,7 @@ public sealed class ResultTablesTests
             return [version.Label, stranded, Seconds(meanS), NumberText.Bytes(peaks.Average()), p99];
         }
 
-        string[] headings = ["never recovers", _time.Heading, Measure.WalKept.Heading, "p99 of peak WAL"];
+        string[] headings = ["never recovers", _time.Heading, Measure.MeanPeakWal.Heading, "p99 of peak WAL"];
         var rows = Array.ConvertAll(["v1_5", "v2", "advised", "kept", "v2_recommended"], RowOf);
         CheckTable("### On equal terms", headings, rows);
         AssertSays($"a mean of {rows[^1][2]}, and V2 with the advised retention in {rows[2][2]}", "README.md");
@@ -90,9 +90,9 @@ public sealed class ResultTablesTests
     {
         var failovers = Run(_bitmaps, new ConfigChange("--set", "weather.primary_losses", "1"));
         string[] RowOf(string label, ExperimentResult result) =>
-            [label, Seconds(result[_time]), Seconds(failovers[label][_time]), NumberText.Bytes(result[Measure.WalKept])];
+            [label, Seconds(result[_time]), Seconds(failovers[label][_time]), NumberText.Bytes(result[Measure.MeanPeakWal])];
 
-        string[] headings = [_time.Heading, "the same if the primary fails too", Measure.WalKept.Heading];
+        string[] headings = [_time.Heading, "the same if the primary fails too", Measure.MeanPeakWal.Heading];
         CheckTable("### Why not a dirty bitmap?", headings, Run(_bitmaps).Select(one => RowOf(one.Key, one.Value)));
         var rewritten = Run(_bitmaps.Replace("\"changed_fraction\": 1", "\"changed_fraction\": 0.25", StringComparison.Ordinal));
         AssertSays($"the bitmap takes {rewritten["bitmap"][_time]:0} s");
@@ -143,7 +143,7 @@ public sealed class ResultTablesTests
     private static Dictionary<string, ExperimentResult> Run(string protocols, params ConfigChange[] changes)
     {
         var sweep = SweepOf(protocols, changes);
-        Measure[] measures = [Measure.NotRecovered, _time, Measure.WalKept];
+        Measure[] measures = [Measure.NotRecovered, _time, Measure.MeanPeakWal];
         var experiments = sweep.Protocols.Select(version => new Experiment(version, new(sweep, _scenarios), measures));
         var results = new Lab(default).SimulateAll([.. experiments]);
         return sweep.Protocols.Select(version => version.Label).Zip(results).ToDictionary();

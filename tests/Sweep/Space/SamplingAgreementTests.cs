@@ -14,7 +14,7 @@ public sealed class SamplingAgreementTests(ITestOutputHelper output)
     private const double _leastCoverage = 0.93;
 
     private static readonly Measure[] _measures =
-        [Measure.NoRebuild, Measure.NotRecovered, Measure.WriteStall, Measure.Lost, Measure.CompletedRecovery, Measure.WalKept];
+        [Measure.NoRebuild, Measure.NotRecovered, Measure.WriteStall, Measure.Lost, Measure.CompletedRecovery, Measure.MeanPeakWal];
 
     [Fact]
     [Nightly]

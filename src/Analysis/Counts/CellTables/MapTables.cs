@@ -1,6 +1,5 @@
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Pairs;
-using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Parquet;
 using WalSweep.Sweep.Rows;
 

@@ -1,7 +1,3 @@
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
-
 namespace WalSweep.Analysis.Counting;
 
 /// <summary>Where a scenario lies against each of V2's boundaries: inside below 1, beyond from 1 on.</summary>

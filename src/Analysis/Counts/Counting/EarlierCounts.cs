@@ -1,8 +1,6 @@
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Pairs;
 using WalSweep.Analysis.Statistics;
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Config;
 
 namespace WalSweep.Analysis.Counting;
 

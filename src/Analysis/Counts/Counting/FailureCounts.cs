@@ -1,8 +1,6 @@
 using System.Runtime.CompilerServices;
 using WalSweep.Analysis.Pairs;
 using WalSweep.Analysis.Statistics;
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Config;
 
 namespace WalSweep.Analysis.Counting;
 

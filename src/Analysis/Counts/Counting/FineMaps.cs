@@ -1,9 +1,6 @@
 using System.Runtime.CompilerServices;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Statistics;
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Counting;
 

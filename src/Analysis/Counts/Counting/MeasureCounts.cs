@@ -1,7 +1,6 @@
 using System.Runtime.InteropServices;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Statistics;
-using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Counting;
 

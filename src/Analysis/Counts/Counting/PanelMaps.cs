@@ -1,7 +1,4 @@
 using WalSweep.Analysis.Statistics;
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Counting;
 

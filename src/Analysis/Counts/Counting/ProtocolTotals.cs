@@ -2,7 +2,6 @@ using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Statistics;
-using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Counting;
 

@@ -1,5 +1,3 @@
-using WalSweep.Analysis.Text;
-
 namespace WalSweep.Analysis.Counting;
 
 /// <summary>A value of <c>retention_bytes</c>, or a range of them.</summary>

@@ -2,7 +2,6 @@ using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pairs;
 using WalSweep.Analysis.Statistics;
-using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Counting;
 

@@ -1,8 +1,6 @@
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Statistics;
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Rows;
 
 namespace WalSweep.Analysis.Counting;

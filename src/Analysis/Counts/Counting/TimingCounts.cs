@@ -1,7 +1,6 @@
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pairs;
 using WalSweep.Analysis.Statistics;
-using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Counting;
 

@@ -1,6 +1,4 @@
 using System.Numerics;
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Counting;
 

@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Maps;
 

@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Maps;
 

@@ -1,6 +1,4 @@
 using System.Security.Cryptography;
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Maps;
 

@@ -1,5 +1,3 @@
-using WalSweep.Sweep.Space;
-
 namespace WalSweep.Analysis.Maps;
 
 /// <summary>The parameters that an operator chooses. A sweep counts maps of those that it varies, for <c>cells/</c>.</summary>

@@ -1,5 +1,3 @@
-using WalSweep.Analysis.Trials;
-
 namespace WalSweep.Analysis.Maps;
 
 /// <summary>One version's outcomes in the cells of a map.</summary>

@@ -1,7 +1,6 @@
 using System.Text.Json;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Maps;
-using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Pages;
 

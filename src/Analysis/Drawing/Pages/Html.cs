@@ -3,7 +3,6 @@ using System.Text.Json;
 using System.Text.Unicode;
 using System.Xml;
 using System.Xml.Linq;
-using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Pages;
 

@@ -1,6 +1,4 @@
 using WalSweep.Analysis.Charts;
-using WalSweep.Analysis.Text;
-using WalSweep.Sweep.Config;
 
 namespace WalSweep.Analysis.Pages;
 

@@ -1,6 +1,3 @@
-using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Trials;
-
 namespace WalSweep.Analysis.Pages;
 
 /// <summary>A table of a page, which is also a CSV file. The file has every column as raw values; the page shows formatted text.</summary>

@@ -1,6 +1,5 @@
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Statistics;
-using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Pages;
 

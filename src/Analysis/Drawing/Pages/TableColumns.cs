@@ -1,6 +1,5 @@
 using System.Collections;
 using WalSweep.Analysis.Statistics;
-using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Pages;
 

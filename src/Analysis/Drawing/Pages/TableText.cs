@@ -1,6 +1,5 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Pages;
 

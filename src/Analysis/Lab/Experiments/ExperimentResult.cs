@@ -95,3 +95,11 @@ internal sealed record BothResults(ExperimentResult AsSwept, ExperimentResult In
 
     public ExperimentResult For(Measure measure) => measure.IsOfFailovers ? InFailovers : AsSwept;
 }
+
+/// <summary>Both sides of a gain or a price, on one set of scenarios.</summary>
+internal sealed record BeforeAndAfter(ExperimentResult Before, ExperimentResult After)
+{
+    /// <summary>Such as "no rebuild 45 % → 79 %".</summary>
+    public string TextOf(params IEnumerable<Measure> measures) =>
+        string.Join(", ", measures.Select(measure => $"{measure.Heading} {Before.TextOf(measure)} → {After.TextOf(measure)}"));
+}

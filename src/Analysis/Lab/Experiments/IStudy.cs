@@ -5,7 +5,10 @@ using WalSweep.Analysis.Measures;
 
 namespace WalSweep.Analysis.Experiments;
 
-/// <summary>A question that takes simulation. A study is a record, so the <see cref="Lab"/> knows if it has run an equal one.</summary>
+/// <summary>
+/// A question that takes simulation. A study is a record, so the <see cref="Lab"/> knows if it has run an equal one. A config or a list
+/// is equal only to itself. With a copy of one, the study runs again, but finds its saved parts.
+/// </summary>
 internal interface IStudy<out TResult>
 {
     /// <summary>Only the lab calls this. The study asks it for trials, and for the results of other studies.</summary>
@@ -13,8 +16,8 @@ internal interface IStudy<out TResult>
 }
 
 /// <summary>
-/// A study whose result the next report reads from a file. Its properties must hold all that the result depends on, because
-/// <see cref="StudyKey"/> makes its key from them.
+/// A study whose result the next report of the same build reads from a file. <see cref="StudyKey"/> makes its key from the public
+/// properties that have <c>init</c>, such as a record's parameters. So the result must follow from those alone.
 /// </summary>
 [DynamicallyAccessedMembers(DynamicallyAccessedMemberTypes.PublicProperties)]
 internal interface ISavedStudy<out TResult> : IStudy<TResult>

@@ -1,7 +1,5 @@
 using System.Collections.Concurrent;
 using WalSweep.Analysis.Measures;
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Running;
 
@@ -55,18 +53,18 @@ internal sealed class Lab(CancellationToken stop)
     public TMade[] Map<TItem, TMade>(IReadOnlyList<TItem> items, Func<TItem, TMade> make) => InParallel.Map(items, make, stop);
 
     /// <summary>Measures <see cref="Measure.OfReport"/>. The result is empty if this program cannot repeat the trials.</summary>
-    public ExperimentResult Run(ProtocolVersion version, ScenarioSet scenarios)
+    public ExperimentResult ResultOf(ProtocolVersion version, ScenarioSet scenarios)
     {
         var canRun = scenarios.Count > 0 && scenarios.Config.CanRepeat(version)
             && (!scenarios.IsSafetyTest || SafetyTestConfig.ObstacleOf(scenarios.Config.With([version])) is null);
         return canRun ? Get(new Experiment(version, scenarios, Measure.OfReport)) : ExperimentResult.Empty;
     }
 
-    /// <inheritdoc cref="Run(ProtocolVersion, ScenarioSet)"/>
-    public ExperimentResult Run(Design design, ScenarioSet scenarios)
+    /// <inheritdoc cref="ResultOf(ProtocolVersion, ScenarioSet)"/>
+    public ExperimentResult ResultOf(Design design, ScenarioSet scenarios)
     {
         var (version, sweep) = design.In(scenarios.Config);
-        return Run(version, scenarios with { Config = sweep });
+        return ResultOf(version, scenarios with { Config = sweep });
     }
 
     /// <summary>Simulates experiments in parallel, for a caller that needs each only once. It keeps neither results nor trials.</summary>

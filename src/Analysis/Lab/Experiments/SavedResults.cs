@@ -4,7 +4,6 @@ using System.Runtime.InteropServices;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using WalSweep.Readers.Files;
-using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Results;
 
 namespace WalSweep.Analysis.Experiments;

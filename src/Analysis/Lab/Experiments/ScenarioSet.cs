@@ -1,6 +1,3 @@
-using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Sampling;
 
 namespace WalSweep.Analysis.Experiments;

@@ -1,8 +1,5 @@
 using System.Collections;
 using WalSweep.Analysis.Measures;
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Experiments;
 
@@ -13,7 +10,7 @@ internal static class StudyKey
     public static string Of<TResult>(ISavedStudy<TResult> study)
     {
         var inputs = study.GetType().GetProperties().Where(input => input.CanWrite).OrderBy(input => input.Name, StringComparer.Ordinal);
-        return string.Join(';', inputs.Select(input => PartOf(input.GetValue(study))).Prepend(study.GetType().Name));
+        return string.Join(';', inputs.Select(input => PartOf(input.GetValue(study))).Prepend(study.GetType().FullName));
     }
 
     /// <summary>Of a config, only what decides its rows counts. So a longer sweep finds the results of its first scenarios.</summary>
@@ -25,7 +22,6 @@ internal static class StudyKey
         Variant variant => $"{variant.Origin.Name} {Design.KeyOf(variant.Settings)}",
         ProtocolVersion version => version.Name,
         Design design => $"{design.Rules} {design.SettingsKey} {design.Durability}",
-        Change change => $"{change.Key}={change.Canonical}",
         Measure measure => measure.Key,
         IConvertible value => value.ToString(CultureInfo.InvariantCulture),
         IEnumerable items => $"[{string.Join(',', items.Cast<object?>().Select(PartOf))}]",

@@ -1,6 +1,5 @@
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Studies;
-using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Measures;
 

@@ -1,5 +1,4 @@
 using System.Reflection;
-using WalSweep.Analysis.Trials;
 using static WalSweep.Analysis.Measures.TrialValue;
 using static WalSweep.Analysis.Measures.TrialValues;
 using static WalSweep.Analysis.Trials.FinishedTrial;
@@ -78,7 +77,7 @@ internal sealed partial record Measure
         CompletedRecovery with { Key = "compared_s_mean", Heading = "mean compared recovery" };
 
     /// <summary>A peak cannot exceed the device, so endless replays count too. Leaving them out would flatter their version.</summary>
-    internal static readonly Measure WalKept =
+    internal static readonly Measure MeanPeakWal =
         Size("wal_peak_bytes_mean", "mean peak WAL", WalPeakBytes).Weighed(Topic.Wal, "keeps less WAL", "keeps more WAL");
 
     // The first recovery: the outcomes, and its time.
@@ -187,7 +186,7 @@ internal sealed partial record Measure
     internal static List<Measure> OfVerdict { get; } =
     [
         Lost, Leaked, LostInTest, LeakedInTest, TwoPrimaries, TwoPrimariesPossible, NotRecovered, FirstMedian, Later, FirstP99, Stuck,
-        Blocked, WithoutWrites, StuckInTest, WithoutWritesInTest, CaughtUp, WalKept,
+        Blocked, WithoutWrites, StuckInTest, WithoutWritesInTest, CaughtUp, MeanPeakWal,
     ];
 
     /// <summary>What an experiment must measure for a verdict.</summary>
@@ -195,14 +194,14 @@ internal sealed partial record Measure
         [.. OfVerdict.Where(measure => measure is { Value: not null, IsOfSafetyTest: false }), FirstTime];
 
     /// <summary>The shares and means that every sweep counts in all its scenarios. Each is saved under its key.</summary>
-    internal static Measure[] OfSweep { get; } = [NoRebuild, WriteStall, WalKept];
+    internal static Measure[] OfSweep { get; } = [NoRebuild, WriteStall, MeanPeakWal];
 
     internal static Measure[] OfBrokenData { get; } = [LostEntriesOrPayloads, Leaked, TwoPrimaries];
 
     /// <summary>The measures in steps.csv. Each can be counted from a sweep's rows.</summary>
     internal static Measure[] OfSteps { get; } =
     [
-        Lost, Leaked, WithoutWrites, WithoutPrimary, CaughtUp, NoRebuild, ByAccident, NotExplicit, WriteStall, NotRecovered, WalKept,
+        Lost, Leaked, WithoutWrites, WithoutPrimary, CaughtUp, NoRebuild, ByAccident, NotExplicit, WriteStall, NotRecovered, MeanPeakWal,
         FirstMean, CompletedRecovery,
     ];
 

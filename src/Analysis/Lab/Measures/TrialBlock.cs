@@ -1,7 +1,6 @@
 using System.Numerics;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
-using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Parquet;
 using WalSweep.Sweep.Rows;
 

@@ -1,6 +1,5 @@
 using System.Numerics;
 using System.Runtime.CompilerServices;
-using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Rows;
 
 namespace WalSweep.Analysis.Measures;

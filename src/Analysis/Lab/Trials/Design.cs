@@ -1,6 +1,4 @@
 using System.Collections.Immutable;
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Trials;
 

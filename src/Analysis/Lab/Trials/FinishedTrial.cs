@@ -1,5 +1,3 @@
-using WalSweep.Sweep.Space;
-
 namespace WalSweep.Analysis.Trials;
 
 /// <summary>What a study can see of a trial. The object is reused for the next trial, so do not keep it.</summary>
@@ -8,6 +6,7 @@ internal sealed class FinishedTrial
     /// <summary>Faults often last exactly a minute, so a write stall starts a little later.</summary>
     public const double LongStopS = 60.5;
 
+    private readonly TrialRecord[] _held = new TrialRecord[1];
     private TrialRecord[] _records = [];
     private int _index;
 
@@ -52,6 +51,13 @@ internal sealed class FinishedTrial
         _records = records;
         _index = index;
         return this;
+    }
+
+    /// <summary>Points at a copy of a single record.</summary>
+    public FinishedTrial Hold(in TrialRecord record)
+    {
+        _held[0] = record;
+        return PointAt(_held, index: 0);
     }
 
     /// <summary>Whether a trial went without writes for over a minute.</summary>

@@ -1,16 +1,20 @@
-using WalSweep.Sweep.Config;
-
 namespace WalSweep.Analysis.Trials;
 
 /// <summary>Chooses the version that an answer is about.</summary>
 internal static class MainVersions
 {
-    /// <summary>Another program's only protocol, or else V2, or else its first variant, or else the newest, if any.</summary>
+    /// <summary>Another program's only protocol, or else V2, or else the newest. A version comes before its variants.</summary>
     internal static ProtocolVersion? Among(IEnumerable<ProtocolVersion> versions)
     {
         List<ProtocolVersion> inOrder = [.. versions.OrderBy(ProtocolList.ReadingPlaceOf)];
-        var likeV2 = inOrder.Where(version => version.Base == ProtocolVersion.V2).MinBy(version => version.IsVariant);
-        return inOrder.FindAll(version => !version.IsBuiltIn) is [var own] ? own : likeV2 ?? inOrder.LastOrDefault();
+        if (inOrder.FindAll(version => !version.IsBuiltIn) is [var own])
+        {
+            return own;
+        }
+
+        var likeV2 = inOrder.FindAll(version => version.Base == ProtocolVersion.V2);
+        var family = likeV2.Count > 0 ? likeV2 : inOrder.FindAll(version => version.Origin == inOrder[^1].Origin);
+        return family.MinBy(version => version.IsVariant);
     }
 
     extension(SweepConfig sweep)

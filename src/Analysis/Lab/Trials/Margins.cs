@@ -38,6 +38,9 @@ internal static class Margins
     internal static bool IsMuchShorter(double timeS, double thanS) =>
         timeS < thanS && thanS >= Math.Max(_timesMuch * timeS, timeS + _muchS);
 
+    /// <summary>For "slower" in <c>why</c>. Smaller lags have too many causes to be worth a search.</summary>
+    internal static bool IsWorthExplaining(double lagS, double thanS) => lagS > (_timesMuch * thanS) + InChoice.LeastS;
+
     /// <summary>For a verdict on versions. Besides the margins above, it needs a gap in each measure's own unit.</summary>
     internal static class InVerdict
     {
@@ -69,9 +72,9 @@ internal static class Margins
     /// <summary>For one version's choice between a replay and a copy. Both ways have the same waits, so the floor is lower.</summary>
     internal static class InChoice
     {
-        private const double _leastS = 1;
+        internal const double LeastS = 1;
 
-        internal static bool IsLonger(double timeS, double thanS) => timeS > Math.Max(_times * thanS, thanS + _leastS);
+        internal static bool IsLonger(double timeS, double thanS) => timeS > Math.Max(_times * thanS, thanS + LeastS);
     }
 
     /// <summary>For a picture, in which a smaller difference could hardly be seen.</summary>

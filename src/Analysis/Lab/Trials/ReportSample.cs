@@ -1,5 +1,4 @@
 using System.Numerics;
-using WalSweep.Sweep.Config;
 
 namespace WalSweep.Analysis.Trials;
 

@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Trials;
 

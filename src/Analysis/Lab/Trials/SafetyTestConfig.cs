@@ -1,6 +1,3 @@
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
-
 namespace WalSweep.Analysis.Trials;
 
 /// <summary>Gives each scenario of a sweep a primary that fails during the outage.</summary>

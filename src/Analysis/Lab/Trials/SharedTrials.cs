@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
-using WalSweep.Sweep.Config;
 
 namespace WalSweep.Analysis.Trials;
 

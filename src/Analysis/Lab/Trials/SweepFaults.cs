@@ -1,6 +1,3 @@
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
-
 namespace WalSweep.Analysis.Trials;
 
 /// <summary>What can happen in a sweep's scenarios.</summary>

@@ -1,6 +1,4 @@
-using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Running;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Trials;
 
@@ -15,7 +13,6 @@ internal sealed class VersionTrials(ScenarioSource source, ProtocolVersion versi
 
     private readonly Shortcut _shortcut = Shortcut.Alone(version);
     private readonly FinishedTrial _latest = new();
-    private readonly TrialRecord[] _latestRecord = new TrialRecord[1];
     private TrialState _state;
 
     public VersionTrials(SweepConfig config, ProtocolVersion version, CancellationToken stop)
@@ -61,11 +58,7 @@ internal sealed class VersionTrials(ScenarioSource source, ProtocolVersion versi
     }
 
     /// <summary>Like <see cref="RunDrawn"/>, but gives only the results. Each call returns the same object.</summary>
-    public FinishedTrial FinishDrawn()
-    {
-        _latestRecord[0] = new(in RunDrawn(), Drawn.Weather, Drawn.Faults);
-        return _latest.PointAt(_latestRecord, 0);
-    }
+    public FinishedTrial FinishDrawn() => _latest.Hold(new(in RunDrawn(), Drawn.Weather, Drawn.Faults));
 
     /// <summary>
     /// The trials of consecutive scenarios, in order. This is faster than single trials, because similar scenarios run one after the

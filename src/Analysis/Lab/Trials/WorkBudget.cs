@@ -1,5 +1,3 @@
-using WalSweep.Sweep.Config;
-
 namespace WalSweep.Analysis.Trials;
 
 /// <summary>Limits the samples whose size a report chooses. It counts events, not seconds, so all machines agree.</summary>

@@ -1,6 +1,3 @@
-using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Trials;
-
 namespace WalSweep.Analysis.Studies;
 
 /// <summary>The first sentences of an answer. Each names the versions that it is about.</summary>

@@ -1,6 +1,3 @@
-using WalSweep.Analysis.Text;
-using WalSweep.Sweep.Space;
-
 namespace WalSweep.Analysis.Studies;
 
 /// <summary>The answer as <c>run</c> prints it: the headline, the map, a short table, and a few lines below it.</summary>

@@ -1,6 +1,5 @@
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Measures;
-using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Studies;
 

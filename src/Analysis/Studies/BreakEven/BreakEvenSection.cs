@@ -2,14 +2,11 @@ using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
-using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Studies;
 
 /// <summary>The slide that compares every fixed retention with rebuilding at the break-even gap.</summary>
-internal sealed class BreakEvenSection(BreakEvenResult study)
+internal sealed class BreakEvenSection(BreakEvenResult found)
 {
     internal const string Id = "boundary-break-even";
 
@@ -20,19 +17,19 @@ internal sealed class BreakEvenSection(BreakEvenResult study)
 
     private const int _leastScenarios = 30;
 
-    private readonly TriedBoundary _own = study.AtBreakEven;
+    private readonly TriedBoundary _own = found.AtBreakEven;
 
     internal bool ShowsSomething =>
-        study is { Compared: >= _leastScenarios, AtBreakEven.SlowestS.Value: > 0, Retentions.Count: > 1 }
-        && study.Retentions.Exists(Matters);
+        found is { Compared: >= _leastScenarios, AtBreakEven.SlowestS.Value: > 0, Retentions.Count: > 1 }
+        && found.Retentions.Exists(Matters);
 
     /// <summary>The smallest retention that is about as fast as the fastest.</summary>
     private TriedBoundary Best
     {
         get
         {
-            var fastest = study.Retentions.MinBy(Excess)!;
-            return IsTie(fastest) ? study.Retentions.Find(point => Excess(point) <= Margins.InPicture.Tie) ?? fastest : fastest;
+            var fastest = found.Retentions.MinBy(Excess)!;
+            return IsTie(fastest) ? found.Retentions.Find(point => Excess(point) <= Margins.InPicture.Tie) ?? fastest : fastest;
         }
     }
 
@@ -44,18 +41,18 @@ internal sealed class BreakEvenSection(BreakEvenResult study)
             return null;
         }
 
-        var study = findings.BreakEven!;
-        var leftOut = study.Scenarios - study.Compared;
+        var found = findings.BreakEven!;
+        var leftOut = found.Scenarios - found.Compared;
         var without = leftOut == 0 ? "" : $", without {NumberText.Count(leftOut)} in which a design fails";
         var factors = $"{RecoveryParameters.BreakEvenFactor.Key}=0.5,1,2";
         var compare = findings.Commands.Compare(
-            "Misjudge the gap by a factor of two", factors, study.Scenarios, ProtocolVersion.V2Recommended);
-        return ReportSection.Of(Id, new BreakEvenSection(study).Slide()) with
+            "Misjudge the gap by a factor of two", factors, found.Scenarios, ProtocolVersion.V2Recommended);
+        return ReportSection.Of(Id, new BreakEvenSection(found).Slide()) with
         {
             Remarks =
             [
                 $"The rule is V2 recommended's. It rebuilds once the missed WAL exceeds {RecommendedChanges.Formula}. {SayGap(findings)}",
-                $"The first {NumberText.Counted(study.Scenarios, "scenario")}{without}. "
+                $"The first {NumberText.Counted(found.Scenarios, "scenario")}{without}. "
                     + "Both designs stream writes during a copy, and have the other limits as advised.",
             ],
             Tables = [numbers.OnPage()],
@@ -65,24 +62,24 @@ internal sealed class BreakEvenSection(BreakEvenResult study)
 
     internal static ChartNumbers? NumbersOf(SweepFindings findings)
     {
-        var study = findings.BreakEven;
-        if (study is null || !new BreakEvenSection(study).ShowsSomething)
+        var found = findings.BreakEven;
+        if (found is null || !new BreakEvenSection(found).ShowsSomething)
         {
             return null;
         }
 
         ChartRow RowOf(ParameterDefinition setting, TriedBoundary point, string label) => new(
-            setting.Key, point.At, label, study.Compared,
+            setting.Key, point.At, label, found.Compared,
             [
                 new(Measure.CommonRecovery, point.SlowestS),
-                new(Measure.WalKept, point.PeakBytes),
+                new(Measure.MeanPeakWal, point.PeakBytes),
             ]);
         static string Factor(double factor) => factor < 1 ? $"1/{NumberText.Plain(1 / factor)}" : NumberText.Plain(factor);
         List<ChartRow> rows =
         [
-            .. study.Factors.Select(point =>
+            .. found.Factors.Select(point =>
                 RowOf(RecoveryParameters.BreakEvenFactor, point, $"at {Factor(point.At)} × the break-even gap")),
-            .. study.Retentions.Select(point =>
+            .. found.Retentions.Select(point =>
                 RowOf(VolumeParameters.RetentionBytes, point, $"beyond a retention of {NumberText.Bytes(point.At)}")),
         ];
         return new("break_even", "V2 recommended rebuilds", string.Join(' ', BreakEvenStudy.LimitsOf(findings.Limits!)), rows);
@@ -90,34 +87,34 @@ internal sealed class BreakEvenSection(BreakEvenResult study)
 
     private static string SayGap(SweepFindings findings)
     {
-        var study = findings.BreakEven!;
-        if (!double.IsFinite(study.GapBytes))
+        var found = findings.BreakEven!;
+        if (!double.IsFinite(found.GapBytes))
         {
             return "On this shared link, most copies never end.";
         }
 
         var device = BreakEvenStudy.FillsDeviceFirst(findings.Limits!) ? " A full WAL device forces a copy sooner." : "";
-        return $"That break-even gap is {(study.IsOneGap ? "" : "a median of ")}{NumberText.Bytes(study.GapBytes)}.{device}";
+        return $"That break-even gap is {(found.IsOneGap ? "" : "a median of ")}{NumberText.Bytes(found.GapBytes)}.{device}";
     }
 
     private static string TimeOf(TriedBoundary point) => NumberText.Duration(point.SlowestS.Value);
 
     internal DeckSlide Slide()
     {
-        var longestS = study.Retentions.Append(_own).Max(point => point.SlowestS.Value);
+        var longestS = found.Retentions.Append(_own).Max(point => point.SlowestS.Value);
         var heading = Measure.CommonRecovery.Heading;
         var time = new ChartAxis(new Axis("time", heading, AxisUnit.Seconds, AxisScale.Linear, 0, _roomAbove * longestS, 1));
         var label = $"best, at {NumberText.Bytes(Best.At)}: {TimeOf(Best)}";
         var best = new CurveDot(Best.At, Best.SlowestS.Value, label) { LabelStyle = DeckStyles.BlueText };
-        var across = RetentionSection.AxisOver(study.Retentions[0].At, study.Retentions[^1].At);
+        var across = RetentionSection.AxisOver(found.Retentions[0].At, found.Retentions[^1].At);
         var level = new Guide(_own.SlowestS.Value, DeckStyles.GoodCurve, $"rebuild only if faster: {TimeOf(_own)}");
-        var curve = study.Retentions.Select(point => new ChartPoint(point.At, point.SlowestS.Value));
+        var curve = found.Retentions.Select(point => new ChartPoint(point.At, point.SlowestS.Value));
         var picture = CurvePicture.InDeck(across, time, curve) with
         {
             Dots = [best],
             Guides = [level with { LabelStyle = DeckStyles.GoodText }],
         };
-        var cost = Math.Max(Excess(study.At(factor: 0.5)), Excess(study.At(factor: 2)));
+        var cost = Math.Max(Excess(found.At(factor: 0.5)), Excess(found.At(factor: 2)));
         var effect = cost > 0 ? $"slows recovery by {NumberText.Percent(cost)}" : "costs nothing";
         var line = $"The curve is the same design with a fixed retention. A twofold error in the rule's estimate {effect}.";
         return new(Id, Title(), picture, line);
@@ -126,7 +123,7 @@ internal sealed class BreakEvenSection(BreakEvenResult study)
     private string Title()
     {
         var retention = $"A retention of {NumberText.Bytes(Best.At)}";
-        if ((double)(_own.Stranded - Best.Stranded) / study.Scenarios > Margins.InAdvice.LeastShare)
+        if ((double)(_own.Stranded - Best.Stranded) / found.Scenarios > Margins.InAdvice.LeastShare)
         {
             return $"{retention} strands {Best.Stranded} replicas here, and {_rule} strands {_own.Stranded}";
         }

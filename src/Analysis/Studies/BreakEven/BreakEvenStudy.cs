@@ -3,9 +3,6 @@ using System.Text.Json.Serialization.Metadata;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Statistics;
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Studies;
 
@@ -59,14 +56,14 @@ internal sealed record BreakEvenStudy(ScenarioSet Sample, Design Recommended) : 
     public BreakEvenResult Run(Lab lab) => Simulate(Sample.Config, Recommended, lab);
 
     /// <summary>The limits that are advised for the config's own hardware, except the retention, which this study varies.</summary>
-    public static List<SettingChange> LimitsOf(AdvisedLimits study) =>
-        study.SettingChanges.FindAll(change => change.Setting != VolumeParameters.RetentionBytes);
+    public static List<SettingChange> LimitsOf(AdvisedLimits advice) =>
+        advice.SettingChanges.FindAll(change => change.Setting != VolumeParameters.RetentionBytes);
 
     /// <summary>Whether the median WAL device is smaller than the median gap. Needs no trial.</summary>
-    public static bool FillsDeviceFirst(AdvisedLimits study)
+    public static bool FillsDeviceFirst(AdvisedLimits advice)
     {
-        var gaps = SortedGaps(study.Config, Design.Of(study.Version) with { Rules = ProtocolV2Recommended.List });
-        var typical = new OneCluster(study.Config.Specs.For(study.Version), [], MapChoice.Default);
+        var gaps = SortedGaps(advice.Config, Design.Of(advice.Version) with { Rules = ProtocolV2Recommended.List });
+        var typical = new OneCluster(advice.Config.Specs.For(advice.Version), [], MapChoice.Default);
         return typical.Specs.Support(VolumeParameters.WalCapacityBytes).Min < gaps[gaps.Length / 2];
     }
 
@@ -86,7 +83,7 @@ internal sealed record BreakEvenStudy(ScenarioSet Sample, Design Recommended) : 
         var scaled = _factors.Select(factor => recommended.With(new SettingChange(RecoveryParameters.BreakEvenFactor, factor)));
         Design[] designs = [.. scaled, .. retentions.Select(bytes => WithRetention(recommended, bytes))];
         var set = new ScenarioSet(config, (int)config.Count);
-        Measure[] kept = [Measure.MeanRecovery, Measure.WalKept];
+        Measure[] kept = [Measure.MeanRecovery, Measure.MeanPeakWal];
         Experiment ExperimentOn(Design design) => new(design.AsVariant(), set, kept) { KeptPerTrial = kept };
         var results = lab.SimulateAll([.. designs.Select(ExperimentOn)]);
 
@@ -104,13 +101,13 @@ internal sealed record BreakEvenStudy(ScenarioSet Sample, Design Recommended) : 
                 return pairs;
             }
 
-            var (time, wal) = (Against(Measure.MeanRecovery), Against(Measure.WalKept));
+            var (time, wal) = (Against(Measure.MeanRecovery), Against(Measure.MeanPeakWal));
             var stranded = (int)result.TotalOf(Measure.NotRecovered).Count;
             return new(at, time.One.TotalOf().Estimate, time.ExcessOf(), wal.One.TotalOf().Estimate, stranded);
         }
 
         List<TriedBoundary> points = [.. _factors.Concat(retentions).Zip(results, Summarise)];
-        var peaks = ValuesOf(own, Measure.WalKept).DefaultIfEmpty().Order().ToList();
+        var peaks = ValuesOf(own, Measure.MeanPeakWal).DefaultIfEmpty().Order().ToList();
         var highPeak = peaks[(int)(0.99 * peaks.Count)];
         return new(
             set.Count, compared.Count, points[.._factors.Length], points[_factors.Length..], medianGap, gaps[0] == gaps[^1], highPeak);

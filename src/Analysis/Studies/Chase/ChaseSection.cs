@@ -2,7 +2,6 @@ using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Statistics;
-using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Studies;
 

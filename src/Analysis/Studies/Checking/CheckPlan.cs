@@ -1,5 +1,3 @@
-using WalSweep.Sweep.Config;
-
 namespace WalSweep.Analysis.Checking;
 
 /// <summary>The budget of a <see cref="SafetyJudge"/>: how long its sequences are, and how many random ones it tries.</summary>

@@ -1,6 +1,3 @@
-using WalSweep.Analysis.Text;
-using WalSweep.Sweep.Space;
-
 namespace WalSweep.Analysis.Checking;
 
 /// <summary>A check's result in words: a table for each mode, and then what was tried.</summary>

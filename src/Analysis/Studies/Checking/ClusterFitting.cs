@@ -1,5 +1,4 @@
 using WalSweep.Sweep.Scenarios;
-using WalSweep.Sweep.Space;
 using static WalSweep.Sweep.Space.RecoveryParameters;
 using static WalSweep.Sweep.Space.VolumeParameters;
 

@@ -1,6 +1,4 @@
 using System.Text.Json.Nodes;
-using WalSweep.Analysis.Text;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Checking;
 

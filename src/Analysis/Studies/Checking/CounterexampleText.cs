@@ -1,5 +1,3 @@
-using WalSweep.Analysis.Text;
-
 namespace WalSweep.Analysis.Checking;
 
 /// <summary>Puts a <see cref="Counterexample"/> into words. It simulates the example again, to say what the steps do not show.</summary>

@@ -1,6 +1,4 @@
-using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Scenarios;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Checking;
 

@@ -1,6 +1,4 @@
 using WalSweep.Analysis.Experiments;
-using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Checking;
 

@@ -1,4 +1,3 @@
-using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Running;
 
 namespace WalSweep.Analysis.Checking;

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
-using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Running;
 
 namespace WalSweep.Analysis.Checking;

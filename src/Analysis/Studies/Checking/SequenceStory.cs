@@ -1,6 +1,3 @@
-using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Trials;
-
 namespace WalSweep.Analysis.Checking;
 
 /// <summary>A node in one phase. <c>HoldsLost</c> says whether it ends the phase with acknowledged writes that are lost later.</summary>

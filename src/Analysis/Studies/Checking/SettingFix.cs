@@ -1,5 +1,3 @@
-using WalSweep.Sweep.Space;
-
 namespace WalSweep.Analysis.Checking;
 
 /// <summary>One setting with which an example's steps no longer break its promise. Other steps still may.</summary>

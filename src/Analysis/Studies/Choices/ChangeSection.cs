@@ -4,9 +4,6 @@ using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Statistics;
-using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Config;
 
 namespace WalSweep.Analysis.Studies;
 
@@ -190,9 +187,9 @@ internal static class ChangeSection
         const string NoGain = "No large gain in this sweep.";
         var (before, after) = choices.OfBreakEven;
         List<Measure> measures =
-            [Measure.NotRecovered, Measure.CompletedRecovery, Measure.Sent, Measure.Blocked, Measure.WithoutWrites, Measure.WalKept];
+            [Measure.NotRecovered, Measure.CompletedRecovery, Measure.Sent, Measure.Blocked, Measure.WithoutWrites, Measure.MeanPeakWal];
         var ifBothStream = choices.WithStreaming is null ? "" : "if both stream, ";
-        string Say(List<Measure> changed) => $"{DisplayText.Capital(ifBothStream + LimitText.Changes(before, after, changed))}.";
+        string Say(List<Measure> changed) => $"{DisplayText.Capital(ifBothStream + choices.OfBreakEven.TextOf(changed))}.";
 
         var prices = measures.FindAll(measure => after.IsWorseThan(before, measure));
         var gain = measures.Find(measure => before.IsWorseThan(after, measure));
@@ -240,7 +237,7 @@ internal static class ChangeSection
         choices.Needed.Contains(choice) ? gain : "none found here";
 
     private static string Sentence(BeforeAndAfter effect, List<Measure> measures) =>
-        $"{DisplayText.Capital(LimitText.Changes(effect.Before, effect.After, measures))}.";
+        $"{DisplayText.Capital(effect.TextOf(measures))}.";
 
     /// <summary>A choice, its gain and its price: in full, and in few words.</summary>
     private sealed record Row(string[] OnPage, string[] OnSlide);

@@ -1,5 +1,4 @@
 using WalSweep.Analysis.Experiments;
-using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Studies;
 

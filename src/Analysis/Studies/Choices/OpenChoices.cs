@@ -1,9 +1,6 @@
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Studies;
 
@@ -56,9 +53,6 @@ internal sealed record OpenChoices(
         .With(SettingChange.Lifting(RecoveryParameters.BreakEvenFactor))
         .AsVariant("step_keep_wal", "WAL step", ProtocolVersion.V2Recommended);
 }
-
-/// <summary>Both sides of a gain or a price, on one set of scenarios.</summary>
-internal sealed record BeforeAndAfter(ExperimentResult Before, ExperimentResult After);
 
 /// <summary>How many rare cases ran again, and how many of them failed in the same way or broke a promise.</summary>
 internal readonly record struct RareRetries(int Tried, int Failed, bool BreaksPromise);

@@ -1,7 +1,6 @@
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
-using WalSweep.Sweep.Config;
 
 namespace WalSweep.Analysis.Studies;
 

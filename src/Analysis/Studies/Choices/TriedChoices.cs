@@ -2,10 +2,7 @@ using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Running;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Studies;
 
@@ -35,7 +32,7 @@ internal sealed class TriedChoices(SweepFindings findings, VersionResult ofV2, L
         }
 
         var search = InParallel.Begin(SearchRecommended);
-        var results = new BothResults(lab.Run(_recommended, findings.First), lab.Run(_recommended, findings.Failovers));
+        var results = new BothResults(lab.ResultOf(_recommended, findings.First), lab.ResultOf(_recommended, findings.Failovers));
         var streamsAlready = findings.Config.Specs.Streams(_version);
         var streaming = streamsAlready ? null : Design.Of(_version).With(RecommendedChanges.Stream)
             .AsVariant("step_streaming", "streaming step", _version);
@@ -46,7 +43,7 @@ internal sealed class TriedChoices(SweepFindings findings, VersionResult ofV2, L
             WithStreaming = streaming,
             OfStream = ofStream,
             OfEstablishing = new(Run(findings.Failovers, _version), Run(findings.Failovers, _version, RecommendedChanges.Establish)),
-            WithWalKept = lab.Run(OpenChoices.KeepingWal(_recommended), findings.First),
+            WithWalKept = lab.ResultOf(OpenChoices.KeepingWal(_recommended), findings.First),
             OfBreakEven = new(Run(findings.First, _version, RecommendedChanges.LiveCopy, RecommendedChanges.Establish), results.AsSwept),
         };
         return choices with { IsSound = choices.Search.KeepsAll && IsSoundBeyondSearch(choices) };
@@ -78,7 +75,7 @@ internal sealed class TriedChoices(SweepFindings findings, VersionResult ofV2, L
     }
 
     private ExperimentResult Run(ScenarioSet scenarios, ProtocolVersion version, params Change[] changes) =>
-        lab.Run(Design.Of(version).With(changes), scenarios);
+        lab.ResultOf(Design.Of(version).With(changes), scenarios);
 
     private VersionResult SearchRecommended()
     {
@@ -101,6 +98,7 @@ internal sealed class TriedChoices(SweepFindings findings, VersionResult ofV2, L
     private bool FixesCounterexample(Change choice, Promise promise) => ofV2.ExampleOf(promise) is { } example
         && SettingFix.Keeps(BrokenBy(example, Design.Of(_version).With(choice)), Promises.Only(promise));
 
+    /// <summary>V2 recommended must also keep its promises in the sample, in its failovers and in V2's listed rare failures.</summary>
     private bool IsSoundBeyondSearch(OpenChoices choices)
     {
         // The search varies the defaults, but not a variant's own settings. So V2's counterexamples run again too.

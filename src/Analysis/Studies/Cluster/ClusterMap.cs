@@ -1,8 +1,5 @@
 using WalSweep.Analysis.Maps;
-using WalSweep.Analysis.Text;
-using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Running;
-using WalSweep.Sweep.Space;
 using static WalSweep.Sweep.Space.WeatherParameters;
 using PointPx = WalSweep.Analysis.Charts.PointPx;
 

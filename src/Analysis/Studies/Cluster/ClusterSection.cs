@@ -1,6 +1,5 @@
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Pages;
-using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Studies;
 

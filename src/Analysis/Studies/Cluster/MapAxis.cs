@@ -1,8 +1,5 @@
 using WalSweep.Analysis.Maps;
-using WalSweep.Analysis.Text;
-using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Sampling;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Studies;
 

@@ -1,5 +1,4 @@
 using WalSweep.Analysis.Maps;
-using WalSweep.Analysis.Trials;
 using PointPx = WalSweep.Analysis.Charts.PointPx;
 
 namespace WalSweep.Analysis.Studies;

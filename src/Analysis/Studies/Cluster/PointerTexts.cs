@@ -1,6 +1,5 @@
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Maps;
-using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Running;
 
 namespace WalSweep.Analysis.Studies;

@@ -1,7 +1,5 @@
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Studies;
 
@@ -14,7 +12,7 @@ internal sealed record AdviceCost(List<Measure> Columns, Change Cause, Experimen
 /// <summary>Finds the costs of the advice. It names a cause by simulating the advice without each of its changes.</summary>
 internal static class AdviceCosts
 {
-    internal static List<AdviceCost> Find(DecidingRows study, DecidingRow advice, ExperimentResult asConfigured)
+    internal static List<AdviceCost> Find(DecidingRows rows, DecidingRow advice, ExperimentResult asConfigured)
     {
         List<Measure> worse = [.. Measure.OfAnswer.Where(column => RowRules.LooksWorse(advice.Result, asConfigured, column))];
 
@@ -31,7 +29,7 @@ internal static class AdviceCosts
         {
             // If the other changes are invalid without this one, they go with it.
             var others = advice.Changes.FindAll(other => other != change);
-            without[change] = study.TrySimulate(advice.Version, others) ?? asConfigured;
+            without[change] = rows.TrySimulate(advice.Version, others) ?? asConfigured;
         }
 
         Change CauseOf(Measure column) => without.MinBy(rest => rest.Value[column]).Key;

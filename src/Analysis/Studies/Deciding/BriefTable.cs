@@ -1,7 +1,3 @@
-using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Space;
-
 namespace WalSweep.Analysis.Studies;
 
 /// <summary>The answer's table as a terminal shows it: the versions, a shared link that strands replicas, and the advice.</summary>

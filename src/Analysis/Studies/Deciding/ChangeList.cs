@@ -1,7 +1,4 @@
 using WalSweep.Analysis.Experiments;
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
 using static WalSweep.Sweep.Space.RecoveryParameters;
 using static WalSweep.Sweep.Space.VolumeParameters;
 using static WalSweep.Sweep.Space.WeatherParameters;
@@ -43,10 +40,6 @@ internal sealed class ChangeList
         Causes = Valid(ListCauses());
     }
 
-    public static SettingChange SharedLink { get; } = new(RecoveryParameters.RebuildTail, (double)Engine.RebuildTail.Shared);
-
-    public static SettingChange OwnLink { get; } = new(RecoveryParameters.RebuildTail, (double)Engine.RebuildTail.Streamed);
-
     /// <summary>The sweep of this version alone.</summary>
     public SweepConfig Sweep { get; }
 
@@ -84,7 +77,8 @@ internal sealed class ChangeList
         bool SetsLink(ProtocolVersion version) => version.Base == ProtocolVersion.V2 || sweep.Specs.Streams(version);
 
         var model = sweep.Shown.Prepend(sweep.AdvisedVersion).FirstOrDefault(SetsLink);
-        return model is null || sweep.Specs.RebuildTailOf(model) == Engine.RebuildTail.Shared ? SharedLink : OwnLink;
+        var isShared = model is null || sweep.Specs.RebuildTailOf(model) == Engine.RebuildTail.Shared;
+        return isShared ? RecommendedChanges.StreamOnSharedLink : RecommendedChanges.Stream;
     }
 
     /// <summary>Whether a version is a variant with a value of its own for this setting.</summary>

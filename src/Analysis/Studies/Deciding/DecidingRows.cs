@@ -1,8 +1,6 @@
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Statistics;
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Config;
 
 namespace WalSweep.Analysis.Studies;
 
@@ -81,7 +79,7 @@ internal sealed class DecidingRows(SweepConfig sweep, Lab lab)
     /// <summary>The <c>rebuild_rate</c> at which a version strands no more replicas on a shared link. Empty if none is enough.</summary>
     public string FindSharedLink(DecidingRow onOwnLink)
     {
-        var config = ChangeList.With(sweep, onOwnLink.Version, [ChangeList.SharedLink]);
+        var config = ChangeList.With(sweep, onOwnLink.Version, [RecommendedChanges.StreamOnSharedLink]);
         var mostStranded = onOwnLink.Result.TotalOf(Measure.NotRecovered).Count;
         return lab.Get(new LinkStudy(new(config, Scenarios.Count), mostStranded));
     }

@@ -1,7 +1,6 @@
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
-using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Studies;
 

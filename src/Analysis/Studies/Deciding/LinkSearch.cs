@@ -1,7 +1,5 @@
 using System.Text.Json.Serialization.Metadata;
 using WalSweep.Analysis.Experiments;
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Config;
 using static WalSweep.Sweep.Space.RecoveryParameters;
 
 namespace WalSweep.Analysis.Studies;

@@ -1,6 +1,3 @@
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
-
 namespace WalSweep.Analysis.Studies;
 
 /// <summary>A row of the answer's table in words, and as a command.</summary>

@@ -1,9 +1,7 @@
 using System.Text.Json.Serialization.Metadata;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
-using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Why;
-using WalSweep.Sweep.Config;
 
 namespace WalSweep.Analysis.Studies;
 
@@ -23,7 +21,7 @@ internal sealed record TableStudy(SweepConfig Sweep) : IStudy<DecidingFindings?>
             return null;
         }
 
-        var study = new DecidingRows(Sweep, lab);
+        var source = new DecidingRows(Sweep, lab);
         var isV2 = advised.Base == ProtocolVersion.V2;
         if (isV2 && !versions.Exists(version => version.Origin == ProtocolVersion.V2Recommended))
         {
@@ -34,49 +32,51 @@ internal sealed record TableStudy(SweepConfig Sweep) : IStudy<DecidingFindings?>
         {
             if (version.Equals(advised))
             {
-                var rows = study.RowsOf(version);
-                rows.InsertRange(1, OnSharedLink(study, version));
+                var rows = source.RowsOf(version);
+                rows.InsertRange(1, OnSharedLink(source, version));
                 return rows;
             }
 
             return version == ProtocolVersion.V15
-                ? [.. study.RowsOf(version), .. isV2 ? Patched(study) : []]
-                : [study.Simulate(version, RowRole.AsConfigured)];
+                ? [.. source.RowsOf(version), .. isV2 ? Patched(source) : []]
+                : [source.Simulate(version, RowRole.AsConfigured)];
         }
 
         var byVersion = lab.Map(versions, RowsOf);
         var ofAdvised = byVersion[versions.IndexOf(advised)];
         var shared = ofAdvised.Find(row => row.Kind == RowRole.SharedLink);
         var strandsMore = shared is not null && RowRules.StrandsMore(shared.Result, ofAdvised[0].Result);
-        var table = new DecidingFindings(study.Scenarios, [.. byVersion.SelectMany(rows => rows)], advised)
+        var table = new DecidingFindings(source.Scenarios, [.. byVersion.SelectMany(rows => rows)], advised)
         {
-            SharedLink = strandsMore ? study.FindSharedLink(ofAdvised[0]) : null,
-            Where = FindWhere(study.Scenarios, ofAdvised[0], lab),
+            SharedLink = strandsMore ? source.FindSharedLink(ofAdvised[0]) : null,
+            Where = FindWhere(source.Scenarios, ofAdvised[0], lab),
         };
-        return DecidingRows.AdviceAmong(ofAdvised) is { } advice ? WithAdvice(table, advice, study) : table;
+        return DecidingRows.AdviceAmong(ofAdvised) is { } advice ? WithAdvice(table, advice, source) : table;
     }
 
     /// <summary>Empty unless the version streams on a link of its own.</summary>
-    private static List<DecidingRow> OnSharedLink(DecidingRows study, ProtocolVersion version) =>
-        study.Scenarios.Config.Specs.StreamsOnOwnLink(version) ? [study.Simulate(version, RowRole.SharedLink, ChangeList.SharedLink)] : [];
+    private static List<DecidingRow> OnSharedLink(DecidingRows source, ProtocolVersion version) =>
+        source.Scenarios.Config.Specs.StreamsOnOwnLink(version)
+            ? [source.Simulate(version, RowRole.SharedLink, RecommendedChanges.StreamOnSharedLink)]
+            : [];
 
     /// <summary>Empty if the sweep lists V1.5 patched itself, or has taken its name.</summary>
-    private static List<DecidingRow> Patched(DecidingRows study)
+    private static List<DecidingRow> Patched(DecidingRows source)
     {
-        var sweep = study.Scenarios.Config;
-        return PatchedV15.In(sweep) is { } patched && !sweep.Shown.Contains(patched) ? [study.Simulate(patched, RowRole.Reference)] : [];
+        var sweep = source.Scenarios.Config;
+        return PatchedV15.In(sweep) is { } patched && !sweep.Shown.Contains(patched) ? [source.Simulate(patched, RowRole.Reference)] : [];
     }
 
     /// <summary>V1.5 patched gets the same advice, so that V2 gets no credit for what a setting achieves.</summary>
-    private static DecidingFindings WithAdvice(DecidingFindings table, DecidingRow advice, DecidingRows study)
+    private static DecidingFindings WithAdvice(DecidingFindings table, DecidingRow advice, DecidingRows source)
     {
         var patched = table.Patched?.Version;
         var isRival = patched is not null && !patched.Equals(advice.Version);
         return table with
         {
             Advice = advice,
-            AdviceCosts = AdviceCosts.Find(study, advice, table.ResultOf(advice.Version)!),
-            PatchedAsAdvised = isRival ? study.TrySimulate(patched!, advice.Changes) : null,
+            AdviceCosts = AdviceCosts.Find(source, advice, table.ResultOf(advice.Version)!),
+            PatchedAsAdvised = isRival ? source.TrySimulate(patched!, advice.Changes) : null,
         };
     }
 

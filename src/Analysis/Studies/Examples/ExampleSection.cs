@@ -10,12 +10,12 @@ internal static class ExampleSection
 
     internal static ReportSection? Of(SweepFindings findings)
     {
-        if (findings.Limits is not { HasLimits: true } study || findings.Get(new ExampleStudy(study)) is not [_, ..] examples)
+        if (findings.Limits is not { HasLimits: true } advised || findings.Get(new ExampleStudy(advised)) is not [_, ..] examples)
         {
             return null;
         }
 
-        var figure = new ReportFigure(ExampleFigure.Of(examples, study.Version, study.Config.Specs));
+        var figure = new ReportFigure(ExampleFigure.Of(examples, advised.Version, advised.Config.Specs));
         return new(Id, "What happens in a single outage?") { Figures = [figure] };
     }
 }

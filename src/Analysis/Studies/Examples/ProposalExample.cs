@@ -1,6 +1,4 @@
 using WalSweep.Analysis.Experiments;
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Studies;
 

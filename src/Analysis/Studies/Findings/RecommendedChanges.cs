@@ -1,7 +1,3 @@
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
-
 namespace WalSweep.Analysis.Studies;
 
 /// <summary>The three changes that make V2 recommended, and streaming for a config in which V2 does not (docs/versions.md).</summary>

@@ -2,8 +2,6 @@ using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Experiments;
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Running;
 
 namespace WalSweep.Analysis.Studies;

@@ -3,9 +3,6 @@ using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Measures;
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Studies;
 
@@ -98,5 +95,5 @@ internal class SweepFindings(SweepConfig config, long scenarios, SweepSummary su
 internal sealed record VersionStudy(SweepFindings Findings) : IStudy<Dictionary<ProtocolVersion, BothResults>>
 {
     public Dictionary<ProtocolVersion, BothResults> Run(Lab lab) => Findings.Versions.ToDictionary(
-        version => version, version => new BothResults(lab.Run(version, Findings.First), lab.Run(version, Findings.Failovers)));
+        version => version, version => new BothResults(lab.ResultOf(version, Findings.First), lab.ResultOf(version, Findings.Failovers)));
 }

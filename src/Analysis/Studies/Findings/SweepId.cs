@@ -1,5 +1,3 @@
-using WalSweep.Sweep.Config;
-
 namespace WalSweep.Analysis.Studies;
 
 /// <summary>Which sweep a printed command is for, such as <c>5e8e292d-1000</c>.</summary>

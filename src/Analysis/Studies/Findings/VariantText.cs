@@ -1,8 +1,3 @@
-using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
-
 namespace WalSweep.Analysis.Studies;
 
 /// <summary>Says what each variant is, because its label can be anything.</summary>

@@ -1,6 +1,5 @@
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Measures;
-using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Studies;
 
@@ -19,7 +18,7 @@ internal sealed record CostWords(Measure Measure, string Name, string Label)
         new(Measure.NotRecovered, "not_recovered_share", "never recovers"),
         new(Measure.CompletedRecovery, Measure.CompletedRecovery.Name, "mean recovery"),
         new(Measure.MeanStall, "without_writes_s_mean", "time without writes"),
-        new(Measure.WalKept, "wal_peak_bytes_mean", "peak WAL"),
+        new(Measure.MeanPeakWal, "wal_peak_bytes_mean", "peak WAL"),
         new(Measure.MeanSent, "transferred_bytes_mean", "data sent"),
     ];
 

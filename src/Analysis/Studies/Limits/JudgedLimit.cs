@@ -1,7 +1,7 @@
 namespace WalSweep.Analysis.Studies;
 
 /// <summary>One of V2's three main limits with its verdict, in the words of the slides.</summary>
-internal sealed class JudgedLimit(AdvisedLimits study, LimitEffect effect)
+internal sealed class JudgedLimit(AdvisedLimits advice, LimitEffect effect)
 {
     private static readonly Dictionary<V2Limit, Names> _names = new()
     {
@@ -13,7 +13,7 @@ internal sealed class JudgedLimit(AdvisedLimits study, LimitEffect effect)
 
     public LimitEffect Effect => effect;
 
-    public LimitVerdict Verdict { get; } = study.VerdictOn(effect);
+    public LimitVerdict Verdict { get; } = advice.VerdictOn(effect);
 
     /// <summary>Whether the verdict is to have this limit, at its own value or at another.</summary>
     public bool IsWanted => Verdict is LimitVerdict.Keep or LimitVerdict.Raise or LimitVerdict.Lower;
@@ -42,10 +42,10 @@ internal sealed class JudgedLimit(AdvisedLimits study, LimitEffect effect)
     public string Target => AdvisedSize is { } size ? $" to {size}" : "";
 
     /// <summary>Whether the advised retention is below some of the config's.</summary>
-    private bool LowersSome => effect.Limit == V2Limit.Retention && study.ChangesOf(effect.Limit) is [var change]
-        && change.Number < study.Config.Specs.For(study.Version).Support(change.Setting).Max;
+    private bool LowersSome => effect.Limit == V2Limit.Retention && advice.ChangesOf(effect.Limit) is [var change]
+        && change.Number < advice.Config.Specs.For(advice.Version).Support(change.Setting).Max;
 
-    private string? AdvisedSize => IsWanted && effect.Limit == V2Limit.Retention && study.ChangesOf(effect.Limit) is [var change]
+    private string? AdvisedSize => IsWanted && effect.Limit == V2Limit.Retention && advice.ChangesOf(effect.Limit) is [var change]
         ? LimitText.ValueOf(change)
         : null;
 

@@ -1,14 +1,12 @@
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
-using WalSweep.Analysis.Text;
-using WalSweep.Sweep.Config;
 
 namespace WalSweep.Analysis.Studies;
 
 /// <summary>limits.csv: every cost with each of V2's limits and without it.</summary>
 internal static class LimitFile
 {
-    internal static ReportTable Of(AdvisedLimits study, List<LimitEffect> effects)
+    internal static ReportTable Of(AdvisedLimits advice, List<LimitEffect> effects)
     {
         static ReportColumn Words(string name, string? heading) => new(name, heading, IsNumber: false);
         static ReportCell Spelled(Change[] changes) => ReportCell.Of(string.Join(' ', changes.Select(SpecText.Spelled)));
@@ -17,7 +15,7 @@ internal static class LimitFile
             { Words("limit", "limit"), effect => ReportCell.Of(effect.Limit.Name) },
             { "scenarios", "scenarios", effect => TableCells.Count(effect.Studied) },
             { "affected", "affected", effect => TableCells.Count(effect.Affected) },
-            { Words("advice", "advice"), effect => ReportCell.Of(Spelling.Of(study.VerdictOn(effect))) },
+            { Words("advice", "advice"), effect => ReportCell.Of(Spelling.Of(advice.VerdictOn(effect))) },
         };
         void AddShare(string name, Func<LimitEffect, double> shareOf) =>
             columns.Add(name, heading: null, effect => TableCells.Number(shareOf(effect), ""));
@@ -35,8 +33,8 @@ internal static class LimitFile
         AddShare("endless_traffic_share_with", effect => effect[Measure.MeanSent].With.EndlessShare);
         AddShare("endless_traffic_share_without", effect => effect[Measure.MeanSent].Without.EndlessShare);
         AddShare("full_device_share", effect => effect.FullDeviceShare ?? double.NaN);
-        columns.Add(Words("changes_with", null), effect => Spelled(LimitTrials.SidesOf(effect.Limit, study).With));
-        columns.Add(Words("changes_without", null), effect => Spelled(LimitTrials.SidesOf(effect.Limit, study).Without));
+        columns.Add(Words("changes_with", null), effect => Spelled(LimitTrials.SidesOf(effect.Limit, advice).With));
+        columns.Add(Words("changes_without", null), effect => Spelled(LimitTrials.SidesOf(effect.Limit, advice).Without));
         AddShare("later_share", effect => effect.LaterShare);
         return columns.Of(LimitSlide.Name, "What each limit does", effects) with { IsFileOnly = true };
     }

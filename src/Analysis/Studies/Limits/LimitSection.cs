@@ -1,6 +1,5 @@
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
-using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Studies;
 
@@ -28,13 +27,13 @@ internal static class LimitSection
             return new(Id, Question) { Missing = new MissingData(Question, "boundaries") };
         }
 
-        var study = findings.Limits!;
+        var advice = findings.Limits!;
         string[] lifts = [.. V2Limit.Abort.Lift.SelectMany(lift => new[] { "--set", lift.ToString() })];
-        var withoutAbort = findings.Commands.RunChanged("unlimited", [.. lifts, "--count", $"{study.Scenarios}"]);
+        var withoutAbort = findings.Commands.RunChanged("unlimited", [.. lifts, "--count", $"{advice.Scenarios}"]);
         return ReportSection.Of(Id, new LimitSlide(findings, limits).Build()) with
         {
-            Tables = [LimitFile.Of(study, findings.LimitEffects)],
-            Remarks = [.. limits.SelectMany(CaveatsOf), .. CaveatsOf(study)],
+            Tables = [LimitFile.Of(advice, findings.LimitEffects)],
+            Remarks = [.. limits.SelectMany(CaveatsOf), .. CaveatsOf(advice)],
             Guide = _guide,
             Commands = findings.CanRunAgain ? [new("Sweep without aborting slow replays", SweepCommands.LineOf(withoutAbort))] : [],
         };
@@ -60,14 +59,14 @@ internal static class LimitSection
         }
     }
 
-    private static IEnumerable<string> CaveatsOf(AdvisedLimits study)
+    private static IEnumerable<string> CaveatsOf(AdvisedLimits advice)
     {
-        if (TableCaveats.For(study.Config.Specs) is { } caveats)
+        if (TableCaveats.For(advice.Config.Specs) is { } caveats)
         {
             yield return caveats;
         }
 
-        if (study.Config.ModelVersion != Simulation.ModelVersion)
+        if (advice.Config.ModelVersion != Simulation.ModelVersion)
         {
             yield return "These experiments ran with today's model.";
         }

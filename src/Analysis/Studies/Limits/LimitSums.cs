@@ -1,5 +1,4 @@
 using WalSweep.Analysis.Measures;
-using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Studies;
 
@@ -62,13 +61,13 @@ internal sealed class FinalCosts(FinishedTrial trial, double deviceBytes)
 
     /// <summary>In the order of the file's columns.</summary>
     public static Measure[] Measures { get; } =
-        [Measure.MeanStall, Measure.WalKept, Measure.MeanSent, Measure.CompletedRecovery, Measure.NotRecovered];
+        [Measure.MeanStall, Measure.MeanPeakWal, Measure.MeanSent, Measure.CompletedRecovery, Measure.NotRecovered];
 
     public ulong CausesSeen { get; } = trial.CausesSeen;
 
     /// <summary>A retention that exceeds the device keeps it full, even while every replica catches up.</summary>
     public bool GivesUpAtFullDevice =>
-        this[Measure.WalKept] >= _fullShare * deviceBytes && (_course.Rebuilds > 0 || !_course.Recovers);
+        this[Measure.MeanPeakWal] >= _fullShare * deviceBytes && (_course.Rebuilds > 0 || !_course.Recovers);
 
     public ref double this[Measure cost] => ref _costs[Array.IndexOf(Measures, cost)];
 
@@ -77,7 +76,7 @@ internal sealed class FinalCosts(FinishedTrial trial, double deviceBytes)
     public bool DiffersFrom(FinalCosts other)
     {
         bool Differs(Measure cost) => Exceeds(this[cost], other[cost]) || Exceeds(other[cost], this[cost]);
-        return _course != other._course || Array.Exists(Measures, cost => cost != Measure.WalKept && Differs(cost));
+        return _course != other._course || Array.Exists(Measures, cost => cost != Measure.MeanPeakWal && Differs(cost));
     }
 
     /// <summary>Counts the trial as one that never recovers, because it did not in time.</summary>

@@ -1,13 +1,10 @@
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Measures;
-using WalSweep.Analysis.Text;
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Studies;
 
-/// <summary>A <see cref="AdvisedLimits"/> in words, for the terminal, the page and the slides.</summary>
+/// <summary>The <see cref="AdvisedLimits"/> in words, for the terminal, the page and the slides.</summary>
 internal static class LimitText
 {
     /// <summary>A size is shown exactly if that takes fewer characters than this, and otherwise rounded.</summary>
@@ -40,12 +37,6 @@ internal static class LimitText
         }
 
         return NumberText.Value(change.Number, MapPlan.UnitOf(unit));
-    }
-
-    public static string Changes(ExperimentResult before, ExperimentResult after, IEnumerable<Measure> measures)
-    {
-        var changes = measures.Select(measure => $"{measure.Heading} {before.TextOf(measure)} → {after.TextOf(measure)}");
-        return string.Join(", ", changes);
     }
 
     private static string NameOf(SettingChange change) =>

@@ -1,14 +1,11 @@
 using WalSweep.Analysis.Experiments;
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
 using static WalSweep.Sweep.Space.RecoveryParameters;
 using static WalSweep.Sweep.Space.VolumeParameters;
 
 namespace WalSweep.Analysis.Studies;
 
 /// <summary>Runs V2 against the fairest alternative to a limit, on one block of scenarios.</summary>
-internal sealed class LimitTrials(AdvisedLimits study, int start, int count, Lab lab)
+internal sealed class LimitTrials(AdvisedLimits advice, int start, int count, Lab lab)
 {
     /// <summary>A trial gets at least this many events, and a limit's search this many for each scenario of the block.</summary>
     private const long _eventsPerTrial = 50_000, _eventsPerScenario = 300;
@@ -29,7 +26,7 @@ internal sealed class LimitTrials(AdvisedLimits study, int start, int count, Lab
     /// <summary>That rule of retention starts every held copy. This grant refuses those that cannot fit, as V2 does.</summary>
     private static readonly Change[] _copyMustFit = [new RuleChange(Rule.RebuildGrant, Behaviour.V23), new SettingChange(MinWriteShare, 1)];
 
-    private readonly SpaceSpecs _specs = study.Config.Specs.For(study.Version);
+    private readonly SpaceSpecs _specs = advice.Config.Specs.For(advice.Version);
 
     private long _events, _spareEvents = _spareEventsPerScenario * count;
 
@@ -38,12 +35,12 @@ internal sealed class LimitTrials(AdvisedLimits study, int start, int count, Lab
         field ??= CanRun([]) ? [.. AffordableScenarios(count).Select(ToTheEnd([], retriesForEver: false))] : [];
 
     /// <summary>The changes to V2 on both sides. Its retention usually ends before its device is full, so that row has none.</summary>
-    public static (Change[] With, Change[] Without) SidesOf(V2Limit limit, AdvisedLimits study)
+    public static (Change[] With, Change[] Without) SidesOf(V2Limit limit, AdvisedLimits advice)
     {
         // Whether V2 streams follows from its grant, so a side with another grant must name the tail.
-        var tail = study.Config.Specs.RebuildTailOf(study.Version);
+        var tail = advice.Config.Specs.RebuildTailOf(advice.Version);
         var sameTail = new SettingChange(RecoveryParameters.RebuildTail, (double)tail);
-        var streams = study.Config.Specs.Streams(study.Version);
+        var streams = advice.Config.Specs.Streams(advice.Version);
         return limit switch
         {
             _ when limit == V2Limit.Retention => ([], streams ? _keepWhatIsNeeded : [.. _keepWhatIsNeeded, .. _copyMustFit]),
@@ -63,7 +60,7 @@ internal sealed class LimitTrials(AdvisedLimits study, int start, int count, Lab
     public bool CanCompare(V2Limit limit)
     {
         var hasManyAttempts = limit.Setting == RebuildAttempts && _specs.Support(RebuildAttempts).Max >= _manyAttempts;
-        var sides = SidesOf(limit, study);
+        var sides = SidesOf(limit, advice);
         return IsSet(limit) && !hasManyAttempts && CanRun(sides.With) && CanRun(sides.Without);
     }
 
@@ -87,7 +84,7 @@ internal sealed class LimitTrials(AdvisedLimits study, int start, int count, Lab
             return Count(limit);
         }
 
-        var sides = SidesOf(limit, study);
+        var sides = SidesOf(limit, advice);
         var runWith = sides.With.Length == 0 ? scenario => OfV2[scenario - start] : ToTheEnd(sides.With, retriesForEver: false);
         var runWithout = ToTheEnd(sides.Without, retriesForEver: limit.Setting == RebuildAttempts);
         foreach (var scenario in AffordableScenarios(OfV2.Count))
@@ -119,14 +116,14 @@ internal sealed class LimitTrials(AdvisedLimits study, int start, int count, Lab
     private bool CanRun(Change[] changes)
     {
         var movesDevice = Design.Of(ProtocolVersion.V2).With(changes).AsVariant().ChangesIn(_specs).Contains(WalCapacityBytes);
-        return !movesDevice && Extended(changes, lengths: 1).Suits(study.Config.Specs);
+        return !movesDevice && Extended(changes, lengths: 1).Suits(advice.Config.Specs);
     }
 
     /// <summary>One length is five years. Two are the most that a config allows.</summary>
     private Design Extended(Change[] changes, int lengths, long leastEvents = _eventsPerTrial)
     {
         var events = Math.Clamp(_specs.Support(EventBudget).Max, leastEvents, EventBudget.Max / 2);
-        var design = Design.Of(study.Version).With(changes);
+        var design = Design.Of(advice.Version).With(changes);
         var horizon = new SettingChange(Horizon, lengths * Horizon.Max / 2);
         var budget = new SettingChange(EventBudget, lengths * events);
         return design.With(horizon, budget);
@@ -138,7 +135,7 @@ internal sealed class LimitTrials(AdvisedLimits study, int start, int count, Lab
     /// </summary>
     private Func<int, FinalCosts> ToTheEnd(Change[] changes, bool retriesForEver)
     {
-        var trials = lab.TrialsOf(study.Config, Design.Of(study.Version).With(changes).AsVariant());
+        var trials = lab.TrialsOf(advice.Config, Design.Of(advice.Version).With(changes).AsVariant());
         var runOn = PastTheHorizon(changes, retriesForEver);
         return scenario =>
         {
@@ -152,8 +149,8 @@ internal sealed class LimitTrials(AdvisedLimits study, int start, int count, Lab
     private Func<int, FinalCosts> PastTheHorizon(Change[] changes, bool retriesForEver)
     {
         Change[] longer = retriesForEver ? [new SettingChange(RebuildAttempts, 2 * _manyAttempts)] : changes;
-        var trials = lab.TrialsOf(study.Config, Extended(changes, lengths: 1).AsVariant());
-        var twiceAsLong = lab.TrialsOf(study.Config, Extended(longer, lengths: 2).AsVariant());
+        var trials = lab.TrialsOf(advice.Config, Extended(changes, lengths: 1).AsVariant());
+        var twiceAsLong = lab.TrialsOf(advice.Config, Extended(longer, lengths: 2).AsVariant());
         VersionTrials? longTrials = null;
         return scenario =>
         {
@@ -163,7 +160,7 @@ internal sealed class LimitTrials(AdvisedLimits study, int start, int count, Lab
             var costs = new FinalCosts(trial, deviceBytes);
             if (!trial.IsSettled && trial.Outcome.Events >= _eventsPerTrial && _spareEvents > 0)
             {
-                longTrials ??= lab.TrialsOf(study.Config, Extended(changes, lengths: 1, _eventsOfLongTrial).AsVariant());
+                longTrials ??= lab.TrialsOf(advice.Config, Extended(changes, lengths: 1, _eventsOfLongTrial).AsVariant());
                 var longTrial = longTrials.Finish(scenario);
                 _spareEvents -= longTrial.Outcome.Events;
                 if (longTrial.IsSettled)

@@ -11,6 +11,8 @@ internal enum LimitVerdict
     TradeOff,
     OnlyCosts,
     NoClearEffect,
+
+    /// <summary>It affects fewer scenarios than <see cref="LimitEffectStudy"/> needs.</summary>
     TooRare,
     NotReached,
 
@@ -21,7 +23,7 @@ internal enum LimitVerdict
 /// <summary>Gives each limit its verdict (docs/boundaries.md).</summary>
 internal static class LimitVerdicts
 {
-    public static LimitVerdict VerdictOn(this AdvisedLimits study, LimitEffect effect)
+    public static LimitVerdict VerdictOn(this AdvisedLimits advice, LimitEffect effect)
     {
         if (effect.Unjudged is { } reason)
         {
@@ -30,9 +32,9 @@ internal static class LimitVerdicts
 
         // The advice may change one budget of a group that does no harm as a whole.
         var followsAdvice = effect.Limit.Setting is not null || effect.Has(Impact.Worse);
-        if (followsAdvice && study.ChangesOf(effect.Limit) is [var change, ..])
+        if (followsAdvice && advice.ChangesOf(effect.Limit) is [var change, ..])
         {
-            var least = study.Config.Specs.For(study.Version).Support(change.Setting).Min;
+            var least = advice.Config.Specs.For(advice.Version).Support(change.Setting).Min;
             return change.Number < least ? LimitVerdict.Lower : LimitVerdict.Raise;
         }
 

@@ -1,6 +1,5 @@
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Studies;
 
@@ -8,7 +7,7 @@ namespace WalSweep.Analysis.Studies;
 internal sealed record LagLimitStudy(ScenarioSet Failovers) : IStudy<ExperimentResult?>
 {
     public ExperimentResult? Run(Lab lab) =>
-        lab.Run(ProtocolVersion.V15, Failovers)[Measure.Lost] > 0 ? lab.Run(Variant.V15WithLagLimit, Failovers) : null;
+        lab.ResultOf(ProtocolVersion.V15, Failovers)[Measure.Lost] > 0 ? lab.ResultOf(Variant.V15WithLagLimit, Failovers) : null;
 }
 
 internal static class LossFindings

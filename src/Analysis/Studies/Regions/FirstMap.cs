@@ -2,7 +2,6 @@ using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Maps;
-using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Studies;
 

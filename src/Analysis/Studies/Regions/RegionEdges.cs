@@ -1,7 +1,4 @@
 using WalSweep.Analysis.Maps;
-using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Space;
 using PointPx = WalSweep.Analysis.Charts.PointPx;
 
 namespace WalSweep.Analysis.Studies;

@@ -29,8 +29,9 @@ internal sealed class RegionMap(List<RetentionRow> rows, MapSource source)
 
     internal MapSource Source => source;
 
-    /// <summary>The row in which the versions differ most. The slide and the terminal show only this one.</summary>
-    internal RetentionRow OnSlide => field ??= rows.MaxBy(row => row.Difference())!;
+    /// <summary>Of the rows with an edge, the one in which the versions differ most. The slide and the terminal show only this.</summary>
+    internal RetentionRow OnSlide =>
+        field ??= rows.Preferring(row => row.Panels.Exists(panel => panel.Regions.Count > 1)).MaxBy(row => row.Difference())!;
 
     /// <summary>Whether the slide has the edge "writes = replay rate".</summary>
     internal bool ShowsReplayEdge => OnSlide.Panels.Exists(panel => panel.Edges.Exists(edge => edge.Label == EdgeNames.Replay));

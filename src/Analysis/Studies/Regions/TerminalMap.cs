@@ -1,6 +1,3 @@
-using WalSweep.Analysis.Text;
-using WalSweep.Sweep.Space;
-
 namespace WalSweep.Analysis.Studies;
 
 /// <summary>The map of the report's slide, in characters.</summary>

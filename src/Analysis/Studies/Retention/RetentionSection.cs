@@ -3,10 +3,6 @@ using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
-using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Studies;
 
@@ -34,12 +30,12 @@ internal static class RetentionSection
             return null;
         }
 
-        var (study, points) = (findings.Limits!, PointsOf(findings));
+        var (limits, points) = (findings.Limits!, PointsOf(findings));
         var curve = findings.RetentionCurve!;
         var chosen = points.Find(point => point.At == curve.Value)!;
         var best = points.Find(point => NoRebuild(point) >= points.Max(NoRebuild) - Margins.InPicture.LeastChange / 4)!;
         var isCutOff = points[^1].At < _leastReach * chosen.At && NoRebuild(chosen) < 1 - Margins.InPicture.LeastChange;
-        var isAdvised = study.ChangesOf(V2Limit.Retention).Count > 0;
+        var isAdvised = limits.ChangesOf(V2Limit.Retention).Count > 0;
         var compared = isAdvised ? points.FindAll(point => point.At >= curve.Own.Min && point.At <= curve.Own.Max) : points[..1];
         List<ExperimentResult> marked =
             [chosen, compared[(compared.Count - 1) / 2], .. best.At < _leastReach * chosen.At ? points[..0] : [best]];
@@ -55,9 +51,9 @@ internal static class RetentionSection
         var line = points.Select(point => new ChartPoint(point.At, NoRebuild(point)));
         var dots = marked.DistinctBy(point => point.At).Select(DotOf);
         var picture = CurvePicture.InDeck(AxisOver(points[0].At, points[^1].At), up, line) with { Dots = [.. dots] };
-        var slide = new DeckSlide(Id, TitleOf(findings, chosen, best, isCutOff), picture, LineOf(study, chosen, best));
+        var slide = new DeckSlide(Id, TitleOf(findings, chosen, best, isCutOff), picture, LineOf(limits, chosen, best));
         var values = string.Join(',', marked.Select(point => point.At).Distinct().Order().Select(at => Units.Format(at, UnitKind.Size)));
-        ReportCommand Compare() => findings.Commands.Compare("Compare these retentions", $"{_setting.Key}={values}", study.Scenarios);
+        ReportCommand Compare() => findings.Commands.Compare("Compare these retentions", $"{_setting.Key}={values}", limits.Scenarios);
         return ReportSection.Of(Id, slide) with
         {
             Remarks = [$"Each point has {findings.First.Name}, as in the table."],
@@ -74,12 +70,12 @@ internal static class RetentionSection
             return null;
         }
 
-        var study = findings.Limits!;
+        var limits = findings.Limits!;
         ChartRow RowOf(ExperimentResult point) => new(
-            study.Version.Name, point.At, SizeOf(point.At), point.Scenarios,
+            limits.Version.Name, point.At, SizeOf(point.At), point.Scenarios,
             [.. ValueCurve.Measures.Select(measure => new ChartValue(measure, point.Shown(measure)))]);
-        var corner = DisplayText.Owned(study.Version, "retention");
-        return new(_setting.Key, corner, string.Join(' ', OtherChanges(study)), points.ConvertAll(RowOf));
+        var corner = DisplayText.Owned(limits.Version, "retention");
+        return new(_setting.Key, corner, string.Join(' ', OtherChanges(limits)), points.ConvertAll(RowOf));
     }
 
     /// <summary>A logarithmic axis of retentions.</summary>
@@ -93,15 +89,16 @@ internal static class RetentionSection
 
     private static string SizeOf(double bytes) => LimitText.ValueOf(new(_setting, bytes));
 
-    private static List<SettingChange> OtherChanges(AdvisedLimits study) =>
-        study.SettingChanges.FindAll(change => change.Setting != _setting);
+    private static List<SettingChange> OtherChanges(AdvisedLimits limits) =>
+        limits.SettingChanges.FindAll(change => change.Setting != _setting);
 
     private static List<ExperimentResult> PointsOf(SweepFindings findings) =>
         findings.RetentionCurve?.Points.FindAll(point => point.At > 0) ?? [];
 
     private static string TitleOf(SweepFindings findings, ExperimentResult chosen, ExperimentResult best, bool isCutOff)
     {
-        var (study, noun) = (findings.Limits!, findings.Noun);
+        var limits = findings.Limits!;
+        var noun = findings.Noun;
         var most = findings.RetentionCurve!.Points.Where(point => point.At >= chosen.At).Max(NoRebuild);
         var more = (most - NoRebuild(chosen)) switch
         {
@@ -111,13 +108,13 @@ internal static class RetentionSection
             _ => $"with {SizeOf(best.At)}, in {NumberText.Percent(NoRebuild(best))}",
         };
         var share = NumberText.Percent(NoRebuild(chosen));
-        var others = OtherChanges(study).Count > 0 ? " and raised limits" : "";
-        return $"With {SizeOf(chosen.At)} of retention{others}, {study.Version.Label} needs no rebuild in {share} of {noun}s; {more}";
+        var others = OtherChanges(limits).Count > 0 ? " and raised limits" : "";
+        return $"With {SizeOf(chosen.At)} of retention{others}, {limits.Version.Label} needs no rebuild in {share} of {noun}s; {more}";
     }
 
-    private static string LineOf(AdvisedLimits study, ExperimentResult chosen, ExperimentResult best)
+    private static string LineOf(AdvisedLimits limits, ExperimentResult chosen, ExperimentResult best)
     {
-        var others = OtherChanges(study);
+        var others = OtherChanges(limits);
         var remark = others.Count switch
         {
             1 => $" All points have {LimitText.SettingOf(others[0])}.",
@@ -126,8 +123,8 @@ internal static class RetentionSection
                 $" With {SizeOf(best.At)}, it recovers more slowly.",
             _ => "",
         };
-        var deviceBytes = study.Config.Specs.For(study.Version).Support(VolumeParameters.WalCapacityBytes).Min;
+        var deviceBytes = limits.Config.Specs.For(limits.Version).Support(VolumeParameters.WalCapacityBytes).Min;
         var clipped = best.At > deviceBytes ? $", as far as it fits: the smallest WAL device has {NumberText.Bytes(deviceBytes)}" : "";
-        return $"{study.Version.Label} keeps its retention on disk at all times{clipped}.{remark}";
+        return $"{limits.Version.Label} keeps its retention on disk at all times{clipped}.{remark}";
     }
 }

@@ -1,8 +1,5 @@
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
 using static WalSweep.Sweep.Space.VolumeParameters;
 
 namespace WalSweep.Analysis.Studies;
@@ -13,7 +10,7 @@ internal sealed record RetentionStudy(SweepConfig Sweep) : IStudy<ValueCurve?>
 {
     public ValueCurve? Run(Lab lab)
     {
-        if (lab.Get(new LimitStudy(Sweep)) is not { HasLimits: true } limits || !CanVary(limits.Version))
+        if (lab.Get(new AdvisedLimitsStudy(Sweep)) is not { HasLimits: true } limits || !CanVary(limits.Version))
         {
             return null;
         }

@@ -12,5 +12,5 @@ internal sealed record OwnRange(double Min, double Max);
 /// <param name="Points">By ascending retention.</param>
 internal sealed record ValueCurve(OwnRange Own, double Value, List<ExperimentResult> Points)
 {
-    internal static Measure[] Measures { get; } = [Measure.NoRebuild, Measure.NotRecovered, Measure.CompletedRecovery, Measure.WalKept];
+    internal static Measure[] Measures { get; } = [Measure.NoRebuild, Measure.NotRecovered, Measure.CompletedRecovery, Measure.MeanPeakWal];
 }

@@ -1,7 +1,4 @@
 using WalSweep.Analysis.Maps;
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
 using static WalSweep.Sweep.Space.RecoveryParameters;
 using static WalSweep.Sweep.Space.VolumeParameters;
 using static WalSweep.Sweep.Space.WeatherParameters;

@@ -1,6 +1,4 @@
 using WalSweep.Analysis.Maps;
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Space;
 using PointPx = WalSweep.Analysis.Charts.PointPx;
 
 namespace WalSweep.Analysis.Studies;

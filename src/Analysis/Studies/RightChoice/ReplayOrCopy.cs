@@ -1,6 +1,3 @@
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
 using static WalSweep.Sweep.Space.RecoveryParameters;
 
 namespace WalSweep.Analysis.Studies;

@@ -2,10 +2,6 @@ using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Maps;
-using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
 using PointPx = WalSweep.Analysis.Charts.PointPx;
 
 namespace WalSweep.Analysis.Studies;

@@ -1,7 +1,5 @@
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Maps;
-using WalSweep.Analysis.Text;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Studies;
 

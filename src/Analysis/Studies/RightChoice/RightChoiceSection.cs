@@ -18,7 +18,7 @@ internal static class RightChoiceSection
 
     internal static ReportSection? Of(SweepFindings findings)
     {
-        if (findings.RightChoice is not { } map)
+        if (findings.Limits is not { } limits || findings.Get(new RightChoiceStudy(findings.Config, limits)) is not { } map)
         {
             return null;
         }

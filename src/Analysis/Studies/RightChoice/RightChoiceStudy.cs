@@ -1,7 +1,5 @@
 using System.Text.Json.Serialization.Metadata;
 using WalSweep.Analysis.Experiments;
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Config;
 
 namespace WalSweep.Analysis.Studies;
 
@@ -50,14 +48,5 @@ internal sealed record NeedlessRebuilds(ScenarioSet Sample, ProtocolVersion Vers
         }
 
         return (double)needless / rebuilds;
-    }
-}
-
-internal static class RightChoiceFindings
-{
-    extension(SweepFindings findings)
-    {
-        internal RightChoice? RightChoice =>
-            findings.Limits is { } limits ? findings.Get(new RightChoiceStudy(findings.Config, limits)) : null;
     }
 }

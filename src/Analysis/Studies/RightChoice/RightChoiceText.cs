@@ -1,6 +1,4 @@
 using WalSweep.Analysis.Charts;
-using WalSweep.Analysis.Text;
-using WalSweep.Sweep.Space;
 using static WalSweep.Analysis.Studies.ChoiceKind;
 
 namespace WalSweep.Analysis.Studies;

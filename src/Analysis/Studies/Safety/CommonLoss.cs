@@ -2,9 +2,6 @@ using System.Text.Json.Serialization.Metadata;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Studies;
 
@@ -84,7 +81,7 @@ internal sealed class CommonLoss(ScenarioSet set, ProtocolVersion loser, IReadOn
 
     private LossCounts Count(List<long> losses, ProtocolVersion? rival)
     {
-        var trials = (int)lab.Run(loser, set).TotalOf(Measure.Lost).Trials;
+        var trials = (int)lab.ResultOf(loser, set).TotalOf(Measure.Lost).Trials;
         var avoided = rival is null ? 0 : CountAvoided(rival, losses);
         var rule = FindMainRule(rival, [.. losses.Take(_mostSorted)]);
         return new(trials, losses.Count, avoided, RuleIndex: rule?.Index ?? -1);

@@ -1,7 +1,5 @@
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Checking;
-using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Studies;
 

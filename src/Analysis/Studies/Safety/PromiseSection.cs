@@ -1,7 +1,5 @@
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Pages;
-using WalSweep.Analysis.Text;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Studies;
 

@@ -1,5 +1,4 @@
 using WalSweep.Analysis.Counting;
-using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Studies;
 

@@ -3,7 +3,6 @@ using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Statistics;
-using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Studies;
 
@@ -40,7 +39,8 @@ internal static class SafetyTestSection
         static ReportCell UpperLimit(SafetyCounts counts, Measure harm) =>
             SafetySection.UpperLimit(counts[harm].Count + counts.Hiding(harm), counts.Scenarios);
         static string Time(Line line, double timeS) => NumberText.Duration(timeS);
-        var (withoutWrites, withoutPrimary) = (Measure.WithoutWrites, Measure.WithoutPrimary);
+        var withoutWrites = Measure.WithoutWrites;
+        var withoutPrimary = Measure.WithoutPrimary;
         var columns = new TableColumns<Line>
         {
             { new ReportColumn("mode", "durability", IsNumber: false), line => ReportCell.Of(Spelling.Of(line.Mode)) },
@@ -57,21 +57,27 @@ internal static class SafetyTestSection
             { "first_loss_scenario", null, line => Example(line.Counts.Failures[RareFailure.LostWrites]) },
             { "first_leak_scenario", null, line => Example(line.Counts.Failures[RareFailure.ReturnedWrites]) },
         };
-        var modes = test.Config.Durability.Modes;
-        var everyMode = findings.Failovers with { SkipsBestEffort = false };
-        List<Measure> times = [.. modes.SelectMany(mode => new[] { Under(mode, withoutWrites), Under(mode, withoutPrimary) })];
-        var lines = from mode in modes
+        var lines = from mode in test.Config.Durability.Modes
                     from version in findings.Config.Protocols.Where(test.Covers)
-                    select new Line(mode, version, test.CountsOf(version, mode), findings.Get(new Experiment(version, everyMode, times)));
+                    select new Line(mode, version, test.CountsOf(version, mode), measure => TimeOf(findings, version, mode, measure));
         return columns.Of(Id, "Scenarios with lost or returning writes, if the primary fails too", lines, line => line.Version.Name);
     }
 
-    private static Measure Under(Durability mode, Measure measure) =>
-        measure.OnlyIf(TrialValues.Mode.Is((int)mode)) with { Key = $"{measure.Key}_{Spelling.Of(mode)}" };
-
-    /// <summary>Counts cannot tell which trials never settle, so the times are those of an experiment, as in the scorecard.</summary>
-    private sealed record Line(Durability Mode, ProtocolVersion Version, SafetyCounts Counts, ExperimentResult Times)
+    /// <summary>Counts cannot tell which trials never settle, so a time comes from an experiment, as in the scorecard.</summary>
+    private static Total TimeOf(SweepFindings findings, ProtocolVersion version, Durability mode, Measure time)
     {
-        public Total TotalOf(Measure measure) => Times.TotalOf(Under(Mode, measure));
+        var modes = findings.Config.Durability.Modes;
+        if (modes.Count == 1)
+        {
+            return findings.Get(new Experiment(version, findings.Failovers, Measure.OfReport)).TotalOf(time);
+        }
+
+        static Measure Under(Durability mode, Measure measure) =>
+            measure.OnlyIf(TrialValues.Mode.Is((int)mode)) with { Key = $"{measure.Key}_{Spelling.Of(mode)}" };
+        List<Measure> times = [.. modes.SelectMany(one => new[] { Under(one, Measure.WithoutWrites), Under(one, Measure.WithoutPrimary) })];
+        var everyMode = findings.Failovers with { SkipsBestEffort = false };
+        return findings.Get(new Experiment(version, everyMode, times)).TotalOf(Under(mode, time));
     }
+
+    private sealed record Line(Durability Mode, ProtocolVersion Version, SafetyCounts Counts, Func<Measure, Total> TotalOf);
 }

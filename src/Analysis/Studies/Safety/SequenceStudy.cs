@@ -2,7 +2,6 @@ using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Experiments;
-using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Running;
 
 namespace WalSweep.Analysis.Studies;

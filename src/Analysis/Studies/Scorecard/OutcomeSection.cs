@@ -2,8 +2,6 @@ using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
-using WalSweep.Analysis.Text;
-using WalSweep.Sweep.Config;
 
 namespace WalSweep.Analysis.Studies;
 

@@ -1,8 +1,6 @@
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Space;
 using static WalSweep.Sweep.Space.WeatherParameters;
 
 namespace WalSweep.Analysis.Studies;
@@ -23,7 +21,7 @@ internal sealed record ScoreStudy(SweepFindings Findings) : IStudy<Scores>
         var restarts = RestartsOf(restartS);
         VersionScores ScoresOf(ProtocolVersion version)
         {
-            var inFailovers = lab.Run(version, Findings.Failovers);
+            var inFailovers = lab.ResultOf(version, Findings.Failovers);
             return new(OnSharedLink(version, lab), RunIfValid(version, restarts, lab), inFailovers, KeepsWrites(version, inFailovers, lab));
         }
 
@@ -55,7 +53,7 @@ internal sealed record ScoreStudy(SweepFindings Findings) : IStudy<Scores>
 
         // The answer's table has simulated this design for its advised version.
         var shared = version.Rules is null ? null : Design.Of(version).With(RecommendedChanges.StreamOnSharedLink).AsVariant();
-        return shared is null || !Findings.Config.CanRepeat(version) ? ExperimentResult.Empty : lab.Run(shared, Findings.First);
+        return shared is null || !Findings.Config.CanRepeat(version) ? ExperimentResult.Empty : lab.ResultOf(shared, Findings.First);
     }
 
     /// <summary>A version that the sweep lacks gets the same search as the others.</summary>

@@ -1,7 +1,3 @@
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
-
 namespace WalSweep.Analysis.Studies;
 
 /// <summary>

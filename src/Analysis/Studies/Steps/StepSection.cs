@@ -1,6 +1,5 @@
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
-using WalSweep.Sweep.Config;
 
 namespace WalSweep.Analysis.Studies;
 
@@ -11,7 +10,7 @@ internal static class StepSection
 
     internal static ReportSection? Of(SweepFindings findings)
     {
-        if (findings.Steps is not { } chart)
+        if (findings.Get(new StepStudy(findings)) is not { } chart)
         {
             return null;
         }

@@ -38,11 +38,3 @@ internal sealed record StepStudy(SweepFindings Findings) : IStudy<StepChart?>
         yield return new(StepTable.Recommended, new("copy if that is faster"), choices.Recommended);
     }
 }
-
-internal static class StepFindings
-{
-    extension(SweepFindings findings)
-    {
-        internal StepChart? Steps => findings.Get(new StepStudy(findings));
-    }
-}

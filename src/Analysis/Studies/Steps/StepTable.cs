@@ -1,6 +1,5 @@
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
-using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Studies;
 
@@ -41,7 +40,7 @@ internal sealed record StepTable(StepPlan Plan, ScenarioSet Scenarios, List<Step
         IEnumerable<StepRow> after)
     {
         var steps = plan.Steps.Zip(plan.Versions.Skip(1), (step, version) => new StepRow(step.Name, StepWords.For(plan, step), version));
-        StepRow Run(StepRow row) => row with { Results = new(lab.Run(row.Version, scenarios), lab.Run(row.Version, failovers)) };
+        StepRow Run(StepRow row) => row with { Results = new(lab.ResultOf(row.Version, scenarios), lab.ResultOf(row.Version, failovers)) };
         return new(plan, scenarios, [.. lab.Map([.. before, StepRow.StartingAt(plan.From), .. steps, .. after], Run)]);
     }
 

@@ -1,7 +1,3 @@
-using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Config;
-
 namespace WalSweep.Analysis.Studies;
 
 /// <summary>A step in words.</summary>

@@ -1,6 +1,5 @@
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Pages;
-using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Studies;
 

@@ -1,5 +1,4 @@
 using WalSweep.Analysis.Pages;
-using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Studies;
 

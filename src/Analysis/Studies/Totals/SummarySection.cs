@@ -1,8 +1,6 @@
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
-using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Studies;
 

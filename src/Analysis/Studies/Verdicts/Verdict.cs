@@ -137,7 +137,7 @@ internal sealed class Verdict
     private static bool Covers(Contrast named, Contrast other) =>
         named.Measure.Topic == other.Measure.Topic && named.Weight >= other.Weight;
 
-    /// <summary>The lab-up; null if the choice beats none.</summary>
+    /// <summary>The runner-up; null if the choice beats none.</summary>
     private Alternative? RivalToName()
     {
         List<Alternative> beaten = [.. Alternatives.Where(rival => Beats(Choice, rival))];

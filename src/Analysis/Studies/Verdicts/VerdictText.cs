@@ -1,7 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using WalSweep.Analysis.Measures;
-using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Studies;
 

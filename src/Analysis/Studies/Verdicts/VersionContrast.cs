@@ -1,7 +1,6 @@
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Statistics;
-using WalSweep.Analysis.Trials;
 using static WalSweep.Analysis.Studies.VersionMeasure;
 
 namespace WalSweep.Analysis.Studies;

@@ -1,7 +1,6 @@
 using System.Text.Json.Nodes;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Measures;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Studies;
 

@@ -1,5 +1,4 @@
 using WalSweep.Analysis.Measures;
-using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Why;
 
@@ -10,6 +9,9 @@ namespace WalSweep.Analysis.Why;
 internal sealed record BadEvent(string Name, string Verb, Measure? Share)
 {
     private const double _negligibleTime = 0.01;
+
+    /// <summary>Measures read a trial through an object. A search reads millions, so each thread reuses one.</summary>
+    private static readonly ThreadLocal<FinishedTrial> _reader = new(() => new());
 
     /// <summary>Needs a version to compare with. Its amount is the time that replicas lag.</summary>
     public static BadEvent Slower { get; } = new("slower", "is slower", Share: null);
@@ -25,9 +27,12 @@ internal sealed record BadEvent(string Name, string Verb, Measure? Share)
         new("loses_data", "loses writes", Measure.Lost) { Size = TrialValues.LostEntries },
     ];
 
-    /// <summary>The names to offer: the listed events, and the shares that a goal takes.</summary>
+    /// <summary>The names to offer: the listed events, the shares that a goal takes, and the other broken promises.</summary>
     public static string[] Names { get; } =
-        [.. Listed.Select(listed => listed.Name).Union(Measure.Named.Where(measure => measure.IsShare).Select(share => share.Key))];
+    [
+        .. Listed.Select(listed => listed.Name)
+            .Union(Measure.Named.Concat([Measure.Leaked, Measure.TwoPrimaries]).Where(measure => measure.IsShare).Select(one => one.Key)),
+    ];
 
     /// <summary>Whether the replica's recovery path explains it, rather than the faults alone.</summary>
     public bool IsOfRecovery => Share is not { IsOfFailovers: true } && Share != Measure.Failover;
@@ -52,7 +57,7 @@ internal sealed record BadEvent(string Name, string Verb, Measure? Share)
             return trial.LagS;
         }
 
-        var finished = new FinishedTrial().PointAt([trial.Record], index: 0);
+        var finished = _reader.Value!.Hold(trial.Record);
         var happens = Share.Value!.In(finished) > 0;
         return happens ? Size?.In(finished) ?? 1 : 0;
     }
@@ -63,6 +68,9 @@ internal sealed record BadEvent(string Name, string Verb, Measure? Share)
         _ when share == Measure.NoRebuild => "rebuilds or never recovers",
         _ when share == Measure.WriteStall => "stalls writes for over a minute",
         _ when share == Measure.Failover => "fails over",
-        _ => $"{(share.IsMoreBetter ? "does not count" : "counts")} as \"{share.Heading}\"",
+        _ when share == Measure.Leaked => "brings discarded writes back",
+        _ when share == Measure.TwoPrimaries => "has two primaries at once",
+        _ when share == Measure.CaughtUp => "does not catch up",
+        _ => $"has the result \"{share.Heading}\"",
     };
 }

@@ -1,6 +1,5 @@
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Maps;
-using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Why;
 

@@ -1,8 +1,6 @@
 using System.Text.Json.Nodes;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Counting;
-using WalSweep.Analysis.Text;
-using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Scenarios;
 
 namespace WalSweep.Analysis.Why;

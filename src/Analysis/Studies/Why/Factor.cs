@@ -1,6 +1,3 @@
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
-
 namespace WalSweep.Analysis.Why;
 
 /// <summary>Something that a config draws: a parameter, or whether a kind of fault occurs.</summary>

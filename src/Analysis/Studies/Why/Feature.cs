@@ -1,7 +1,4 @@
 using WalSweep.Analysis.Counting;
-using WalSweep.Analysis.Text;
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Why;
 

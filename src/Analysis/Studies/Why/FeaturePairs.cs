@@ -1,5 +1,4 @@
 using WalSweep.Analysis.Checking;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Why;
 

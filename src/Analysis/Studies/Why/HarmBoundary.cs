@@ -1,14 +1,13 @@
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
-using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Running;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Why;
 
-/// <summary>Says in one sentence where a version has a harm. It tries the known boundaries, and then the patterns of <c>why</c>.</summary>
+/// <summary>
+/// Says in one sentence where a version has a harm. It tries three known boundaries, and then the patterns of <c>why</c>, but not their
+/// products of parameters.
+/// </summary>
 internal sealed class HarmBoundary
 {
     /// <summary>A finding must explain nine cases in ten.</summary>
@@ -53,7 +52,7 @@ internal sealed class HarmBoundary
     public static string Find(ScenarioSet scenarios, ProtocolVersion version, Measure harm, CancellationToken stop)
     {
         var options = new ParallelOptions { MaxDegreeOfParallelism = InParallel.Threads, CancellationToken = stop };
-        var question = new Question(version, BadEvent.Of(harm == Measure.NoRebuild ? Measure.Rebuilt : harm), Than: null);
+        var question = new Question(version, EventOf(harm), Than: null);
         var survey = new HarmBoundary(scenarios.Config, question, scenarios.Count, options);
         var formula = FormulasFor(scenarios.Config, version, harm).FirstOrDefault(survey.Explains);
         if (formula is not null)
@@ -77,6 +76,14 @@ internal sealed class HarmBoundary
 
     private static Feature OfCluster(string key, UnitKind unit, ClusterValue valueOf) =>
         new(key, unit, (mixer, _) => valueOf(in mixer.Scenario.Parameters));
+
+    /// <summary>The sentence follows a headline that has defined the harm, so its verb is short.</summary>
+    private static BadEvent EventOf(Measure harm) => harm switch
+    {
+        _ when harm == Measure.NoRebuild => BadEvent.Of(Measure.Rebuilt),
+        _ when harm == Measure.WriteStall => BadEvent.Of(harm) with { Verb = "stalls writes" },
+        _ => BadEvent.Of(harm),
+    };
 
     /// <summary>Only the boundaries that this version has, and that can cause this harm.</summary>
     private static IEnumerable<Formula> FormulasFor(SweepConfig config, ProtocolVersion version, Measure harm)

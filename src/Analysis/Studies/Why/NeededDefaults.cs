@@ -1,6 +1,5 @@
 using WalSweep.Analysis.Checking;
 using WalSweep.Sweep.Scenarios;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Why;
 

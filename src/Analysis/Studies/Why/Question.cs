@@ -8,10 +8,6 @@ namespace WalSweep.Analysis.Why;
 /// </summary>
 internal sealed record Question(ProtocolVersion Version, BadEvent Event, ProtocolVersion? Than)
 {
-    /// <summary>"Slower" means lagging this many times as long, plus <see cref="_slowerByS"/>.</summary>
-    private const double _slowerTimes = 2;
-    private const double _slowerByS = 1;
-
     /// <summary>Stands for "never" where a number is needed: ten years.</summary>
     private const double _neverS = 3e8;
 
@@ -50,7 +46,7 @@ internal sealed record Question(ProtocolVersion Version, BadEvent Event, Protoco
     public double SeverityOf(in TrialPair trials)
     {
         var (own, other) = (Event.AmountIn(trials.Own), Than is null ? 0 : Event.AmountIn(trials.Other));
-        return IsOfTime ? (own > (_slowerTimes * other) + _slowerByS ? Math.Min(own, _neverS) - other : 0)
+        return IsOfTime ? (Margins.IsWorthExplaining(own, other) ? Math.Min(own, _neverS) - other : 0)
             : other > Event.Negligible * own ? 0
             : own;
     }

@@ -1,7 +1,5 @@
 using WalSweep.Analysis.Checking;
-using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Running;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Why;
 

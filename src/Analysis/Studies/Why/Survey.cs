@@ -1,5 +1,3 @@
-using WalSweep.Sweep.Config;
-
 namespace WalSweep.Analysis.Why;
 
 /// <summary>Simulates a config's first scenarios under two versions, and records what the questions need.</summary>

@@ -1,6 +1,3 @@
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Space;
-
 namespace WalSweep.Analysis.Why;
 
 /// <summary>A trial's outcome, with observations made while it ran.</summary>

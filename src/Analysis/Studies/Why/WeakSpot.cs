@@ -1,9 +1,6 @@
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Statistics;
-using WalSweep.Analysis.Text;
-using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Scenarios;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Why;
 

@@ -24,7 +24,7 @@ public sealed class ExperimentResultTests
         Assert.Equal((int)lost[0].Number("scenario"), sample.Trials!.FirstWith(Measure.Lost));
         Assert.Equal(Total.OfShare(rows.Count(row => row["ended"] != "completed"), rows.Count), sample.TotalOf(Measure.NotRecovered));
         Assert.Equal(1, sample[exposed] / rows.Average(row => row.Number("exposed_s")), tolerance: 1e-6);
-        Assert.Equal(1, sample[Measure.WalKept] / rows.Average(row => row.Number("wal_peak_bytes")), tolerance: 1e-6);
+        Assert.Equal(1, sample[Measure.MeanPeakWal] / rows.Average(row => row.Number("wal_peak_bytes")), tolerance: 1e-6);
     }
 
     [Fact]
@@ -32,9 +32,11 @@ public sealed class ExperimentResultTests
     public void A_report_simulates_a_measure_that_its_counts_lack()
     {
         using var sweep = new JudgedSweep("regions", "--count", "500");
-        var uncounted = Measure.MeanBlocked with { Key = Measure.Blocked.Key, Heading = "again" };
-        double Of(Measure measure) => VersionMeasure.Of(sweep.Findings, measure, ProtocolVersion.V1).Value;
+        var settled = sweep.StoredRowsOf("v1").FindAll(row => !row.ContainsKey(Recount.Unsettled));
 
-        Assert.Equal(1, Of(uncounted) / Of(Measure.Blocked), tolerance: 0.01);
+        var sent = VersionMeasure.Of(sweep.Findings, Measure.Sent, ProtocolVersion.V1);
+
+        Assert.Null(VersionMeasure.Counted(sweep.Findings, Measure.Sent, ProtocolVersion.V1));
+        Assert.Equal(1, sent.Value / settled.Average(row => row.Number("transferred_bytes")), tolerance: 1e-6);
     }
 }

@@ -31,7 +31,7 @@ public sealed class LabTests
         var lab = new Lab(default);
         lab.Progress.OnExperiment = () => runs++;
         ScenarioSet[] sets = [_experiment.Scenarios, _experiment.Scenarios.HeldOut(), _experiment.Scenarios.WithFailingPrimary()];
-        double[] MeansOf(ProtocolVersion version) => Array.ConvertAll(sets, set => lab.Run(version, set)[Measure.FirstMean]);
+        double[] MeansOf(ProtocolVersion version) => Array.ConvertAll(sets, set => lab.ResultOf(version, set)[Measure.FirstMean]);
 
         Assert.Distinct(MeansOf(ProtocolVersion.V2));
         Assert.Equal(MeansOf(ProtocolVersion.V2), MeansOf(Design.Of(ProtocolVersion.V2).AsVariant()));
@@ -115,10 +115,10 @@ public sealed class LabTests
         var v2 = Design.Of(ProtocolVersion.V2);
         var syncAll = Change.SetAll(_sweep, [new DurabilityChange(Durability.SyncAll)]);
 
-        var changed = lab.Run(v2.With(new DurabilityChange(Durability.SyncAll)), _experiment.Scenarios);
+        var changed = lab.ResultOf(v2.With(new DurabilityChange(Durability.SyncAll)), _experiment.Scenarios);
 
-        Assert.Equal(lab.Run(ProtocolVersion.V2, new(syncAll, 700)).Totals, changed.Totals);
-        Assert.True(changed[Measure.WriteStall] > 2 * lab.Run(v2, _experiment.Scenarios)[Measure.WriteStall]);
+        Assert.Equal(lab.ResultOf(ProtocolVersion.V2, new(syncAll, 700)).Totals, changed.Totals);
+        Assert.True(changed[Measure.WriteStall] > 2 * lab.ResultOf(v2, _experiment.Scenarios)[Measure.WriteStall]);
     }
 
     /// <summary>It asks for the two numbers before it in parallel. Its result is a list, because only objects can be begun.</summary>

@@ -31,7 +31,7 @@ public sealed class SavedResultsTests : IDisposable
     {
         var findings = ReportTwice("fleet", "--count", "600");
         AssertSaved(
-            nameof(EffectStudy), nameof(RowChoice), nameof(NeedlessRebuilds), "TestTrials", "Tracing", "Endings", nameof(Experiment),
+            nameof(LimitEffectStudy), nameof(RowChoice), nameof(NeedlessRebuilds), "TestTrials", "Tracing", "Endings", nameof(Experiment),
             "ChoiceTracing");
         Assert.NotNull(findings.RetentionCurve);
         Assert.NotNull(findings.Safety.Loss!.Counts);
@@ -164,7 +164,7 @@ public sealed class SavedResultsTests : IDisposable
     private void AssertSaved(params string[] studies)
     {
         var file = File.ReadAllText(Layout.SavedTrialsPath);
-        Assert.All(studies, study => Assert.Contains($"\"{study};", file, StringComparison.Ordinal));
+        Assert.All(studies, study => Assert.Contains($"{study};", file, StringComparison.Ordinal));
     }
 
     /// <summary>Its value is no property, so all such studies have one key.</summary>

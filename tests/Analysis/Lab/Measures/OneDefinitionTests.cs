@@ -14,7 +14,7 @@ public sealed class OneDefinitionTests
     private const int _scenarios = 1500;
 
     /// <summary>The sweep counts these itself. A report takes the others from an experiment.</summary>
-    private static readonly Measure[] _blocksOfSweep = [Measure.NoRebuild, Measure.WriteStall, Measure.WalKept, Measure.MeanStall];
+    private static readonly Measure[] _blocksOfSweep = [Measure.NoRebuild, Measure.WriteStall, Measure.MeanPeakWal, Measure.MeanStall];
 
     private static readonly Dictionary<string, Func<List<Row>, double>> _plain = new()
     {
@@ -35,7 +35,7 @@ public sealed class OneDefinitionTests
         ["wal_peak_bytes_mean"] = rows => rows.Average(row => row.Number("wal_peak_bytes")),
     };
 
-    private static List<Measure> Measures => [.. Measure.Named, Measure.CaughtUp, Measure.FirstRebuilt, Measure.WalKept];
+    private static List<Measure> Measures => [.. Measure.Named, Measure.CaughtUp, Measure.FirstRebuilt, Measure.MeanPeakWal];
 
     [Fact]
     [Heavy]

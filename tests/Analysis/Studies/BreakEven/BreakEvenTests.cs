@@ -79,7 +79,7 @@ public sealed class BreakEvenTests
             """).EndingAt(100);
         static double Ratio(BreakEvenResult study) => study.Retentions.Min(one => one.SlowestS.Value) / study.AtBreakEven.SlowestS.Value;
         var plain = StudyOf(new AdvisedLimits(config, ProtocolVersion.V2));
-        var advised = StudyOf(new Lab(default).Get(new LimitStudy(config))!);
+        var advised = StudyOf(new Lab(default).Get(new AdvisedLimitsStudy(config))!);
         Assert.InRange(Ratio(plain), 2, 100);
         Assert.InRange(Ratio(advised), 0.97, 1.03);
         Assert.Equal(plain.AtBreakEven.SlowestS.Value, advised.AtBreakEven.SlowestS.Value, tolerance: 1e-6);

@@ -22,7 +22,7 @@ public sealed class OneSampleTests
     {
         var config = ConfigReader.Load(Golden.PathOf("configs/boundaries.json")).EndingAt(17_000);
         var findings = TestReport.Of(config, config.Count, new SimulatedFindings(config, (int)config.Count).Findings.Counts).Findings;
-        var (table, curve, steps) = (findings.Deciding!, findings.RetentionCurve!, findings.Steps!.Table);
+        var (table, curve, steps) = (findings.Deciding!, findings.RetentionCurve!, findings.Get(new StepStudy(findings))!.Table);
         long[] sizes =
         [
             .. table.Rows.Select(row => row.Result.Scenarios), .. curve.Points.Select(point => point.Scenarios),

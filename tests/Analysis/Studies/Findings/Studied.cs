@@ -11,7 +11,8 @@ internal static class Studied
     /// <summary>Findings in which the long studies have no result, until a test asks for them.</summary>
     public static SweepFindings CountsOnly(this SweepFindings findings) => findings
         .Given<SafetyTestStudy>(null).Given<WriteStopStudy>(null).Given<SafetyStudy>(new SafetyCase()).Given<LagLimitStudy>(null)
-        .Given<DecidingStudy>(null).Given<FirstMap>(null).Given<LimitStudy>(null).Given<RetentionStudy>(null).Given<ChoiceStudy>(null);
+        .Given<DecidingStudy>(null).Given<FirstMap>(null).Given<AdvisedLimitsStudy>(null).Given<RetentionStudy>(null)
+        .Given<ChoiceStudy>(null);
 
     /// <summary>The same counts, but this stands in for the result of a study.</summary>
     public static SweepFindings Given<TStudy>(this SweepFindings findings, object? result) =>
@@ -31,12 +32,13 @@ internal static class Studied
         findings.WithSafetyTest().With<SafetyStudy>().With<LagLimitStudy>();
 
     public static SweepFindings WithLimits(this SweepFindings findings) =>
-        findings.WithSafetyTest().With<LimitStudy>().With<RetentionStudy>();
+        findings.WithSafetyTest().With<AdvisedLimitsStudy>().With<RetentionStudy>();
 
     public static SweepFindings WithChoices(this SweepFindings findings) => findings.WithSafety().WithChoicesForItsSafety();
 
     /// <summary>The findings must have their samples.</summary>
-    public static SweepFindings WithChoicesForItsSafety(this SweepFindings findings) => findings.With<LimitStudy>().With<ChoiceStudy>();
+    public static SweepFindings WithChoicesForItsSafety(this SweepFindings findings) =>
+        findings.With<AdvisedLimitsStudy>().With<ChoiceStudy>();
 
     /// <summary>With the answer's table. The counts must be those of the config's own scenarios.</summary>
     public static SweepFindings WithRows(this SweepFindings findings) => findings.WithSafetyTest().With<DecidingStudy>();

@@ -121,7 +121,7 @@ public sealed class LimitSlideTests
     {
         var study = new AdvisedLimits(ConfigReader.Load(Golden.PathOf("configs/boundaries.json")).EndingAt(32_768), ProtocolVersion.V2);
         List<LimitEffect> EffectsOn(int threads) =>
-            InParallel.Within(threads, () => new Lab(default).Get(new EffectStudy(study.Sample, study.Version)));
+            InParallel.Within(threads, () => new Lab(default).Get(new LimitEffectStudy(study.Sample, study.Version)));
         var effects = EffectsOn(threads: 1);
         Assert.All(effects, effect => Assert.Equal(32_768, effect.Studied));
         Assert.Equal(effects.SelectMany(effect => effect.Costs), EffectsOn(threads: 3).SelectMany(effect => effect.Costs));

@@ -42,7 +42,7 @@ public sealed class LimitStudyTests
         const double GiB = 1 << 30, Minute = 60;
         string[] asMeasured = ["parameters.reservation_ttl=5min", "parameters.max_rounds=32", "parameters.lease_renewal=assumed"];
         var study = new AdvisedLimits(Shipped("boundaries", ["count=65536", "seed=152", .. asMeasured]), ProtocolVersion.V2);
-        var effects = new Lab(default).Get(new EffectStudy(study.Sample, study.Version));
+        var effects = new Lab(default).Get(new LimitEffectStudy(study.Sample, study.Version));
         void AssertMeans(int group, Impact impact, Measure kind, double without, double with)
         {
             var cost = effects[group][kind];
@@ -52,7 +52,7 @@ public sealed class LimitStudyTests
         }
 
         Assert.Equal(V2Limit.Groups, effects.Take(3).Select(effect => effect.Limit));
-        AssertMeans(0, Impact.Better, Measure.WalKept, 40 * GiB, 3.6 * GiB);
+        AssertMeans(0, Impact.Better, Measure.MeanPeakWal, 40 * GiB, 3.6 * GiB);
         AssertMeans(0, Impact.Worse, Measure.CompletedRecovery, 14 * Minute, 21 * Minute);
         AssertMeans(1, Impact.Better, Measure.MeanStall, 49 * Minute, 3);
         AssertMeans(2, Impact.Better, Measure.CompletedRecovery, 41 * Minute, 18 * Minute);
@@ -94,7 +94,7 @@ public sealed class LimitStudyTests
                             "reservation_ttl": "5min" },
             "weather": { "outage": "5min", "burst_probability": 1, "burst_factor": 9, "burst_duration": "20min", "burst_delay": "0s" }
             """);
-        var keys = new Lab(default).Get(new LimitStudy(config.EndingAt(200)))!.SettingChanges.Select(change => change.Setting.Key);
+        var keys = new Lab(default).Get(new AdvisedLimitsStudy(config.EndingAt(200)))!.SettingChanges.Select(change => change.Setting.Key);
         Assert.Equal(["retention_bytes", "reservation_ttl", "no_progress_rounds"], keys);
     }
 
@@ -117,7 +117,7 @@ public sealed class LimitStudyTests
             "protocols": ["v1_5", { "name": "ours", "of": "v2", "parameters": { "max_rounds": 3 } }],
             "parameters": { "catchup_rate": "2k/s" }, "weather": { "outage": "6s" }
             """).EndingAt(200);
-        Assert.InRange(Assert.Single(new Lab(default).Get(new LimitStudy(config))!.ChangesOf(V2Limit.Rounds)).Number, 4, 10);
+        Assert.InRange(Assert.Single(new Lab(default).Get(new AdvisedLimitsStudy(config))!.ChangesOf(V2Limit.Rounds)).Number, 4, 10);
     }
 
     private static string Advice(AdvisedLimits study) => string.Join(' ', study.SettingChanges);
@@ -129,5 +129,5 @@ public sealed class LimitStudyTests
         Configs.With($$""" "parameters": { "write_rate": "1k/s", {{parameters}} }, "weather": { "outage": {{outage}} } """);
 
     private static AdvisedLimits StudyOf(string parameters, string outage) =>
-        new Lab(default).Get(new LimitStudy(ConfigOf(parameters, outage).EndingAt(200)))!;
+        new Lab(default).Get(new AdvisedLimitsStudy(ConfigOf(parameters, outage).EndingAt(200)))!;
 }

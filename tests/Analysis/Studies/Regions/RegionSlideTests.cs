@@ -155,6 +155,16 @@ public sealed class RegionSlideTests
         Assert.Equal(lacksPanel, RegionSection.Of(older)!.Remarks.Any(one => one.Contains("did not count V1 ", StringComparison.Ordinal)));
     }
 
+    /// <summary>At the highest retention, the few large cells of this sweep all catch up.</summary>
+    [Fact]
+    public void The_slide_shows_a_row_in_which_catch_up_ends()
+    {
+        var config = ConfigReader.Load(Golden.PathOf("configs/boundaries.json")).With([ProtocolVersion.V2]).EndingAt(300);
+        var map = new SimulatedFindings(config, 300).Findings.WithMaps().RegionMap!;
+        Assert.Single(map.Rows[0].Panels[0].Regions);
+        Assert.Equal(2, map.OnSlide.Panels[0].Regions.Count);
+    }
+
     [Fact]
     public void A_sweep_in_which_only_the_outage_varies_gets_each_version_on_one_cluster()
     {

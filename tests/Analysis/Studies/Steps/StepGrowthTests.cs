@@ -14,14 +14,14 @@ public sealed class StepGrowthTests
     {
         var test = new Lab(default).Get(new SafetyTestStudy(_night))!;
         var tested = test.CountsOf(ProtocolVersion.V15, _night.Durability.Modes.Except([Durability.BestEffort]));
-        var step = new Lab(default).Run(ProtocolVersion.V15, First.WithFailingPrimary());
+        var step = new Lab(default).ResultOf(ProtocolVersion.V15, First.WithFailingPrimary());
 
         Assert.Equal(_sampled, step.Scenarios);
         Assert.NotEqual(0, tested[Measure.Lost].Count);
         Assert.Equal(Total.OfShare(tested[Measure.Lost].Count, tested.Scenarios), step.TotalOf(Measure.Lost));
-        var overAllTrials = Measure.Time("unavailable", "unavailable", TrialValues.UnavailableS) with { IsOfFailovers = true };
+        var overAllTrials = Measure.Time("stalled", "stalled", TrialValues.WithoutWritesS) with { IsOfFailovers = true };
         var ofAll = new Lab(default).Get(new Experiment(ProtocolVersion.V15, First.WithFailingPrimary(), [overAllTrials]));
-        Assert.Equal(tested[Measure.MeanUnavailable].Estimate.Value, ofAll[overAllTrials], tolerance: 1e-3);
+        Assert.Equal(tested[Measure.MeanStall].Estimate.Value, ofAll[overAllTrials], tolerance: 1e-3);
 
         var failovers = First.WithFailingPrimary();
         var loss = CommonLoss.Find(failovers, ProtocolVersion.V15, _night.Protocols, _night.Durability.Modes, new(default));
@@ -31,8 +31,8 @@ public sealed class StepGrowthTests
     [Fact]
     public void A_grown_sample_does_not_depend_on_the_threads()
     {
-        var onOne = InParallel.Within(threads: 1, () => new Lab(default).Run(ProtocolVersion.V2, First));
-        var onAll = new Lab(default).Run(ProtocolVersion.V2, First);
+        var onOne = InParallel.Within(threads: 1, () => new Lab(default).ResultOf(ProtocolVersion.V2, First));
+        var onAll = new Lab(default).ResultOf(ProtocolVersion.V2, First);
 
         Assert.Equal(_sampled, onAll.Scenarios);
         Assert.Equal(Measure.OfReport.Select(onOne.TotalOf), Measure.OfReport.Select(onAll.TotalOf));

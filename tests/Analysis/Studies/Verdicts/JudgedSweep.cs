@@ -36,7 +36,7 @@ internal sealed class JudgedSweep : IDisposable
 
     public SweepAnswer Opening { get; }
 
-    public StepChart Steps => Findings.Steps!;
+    public StepChart Steps => Findings.Get(new StepStudy(Findings))!;
 
     /// <summary>The content of verdict.json.</summary>
     public JsonNode Json { get; }

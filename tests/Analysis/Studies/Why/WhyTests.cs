@@ -127,7 +127,7 @@ public sealed class WhyTests
     [Heavy]
     public void An_event_that_never_happens_gets_an_upper_bound() => MessageAssert.InOrder(
         WeakSpot.Find(Config(Diagonal), ProtocolVersion.V2, "loses_data").ToString(),
-        "V2 loses data", "0 of 80,000", "under 0.0046 %", "95 %");
+        "V2 loses writes", "0 of 80,000", "under 0.0046 %", "95 %");
 
     /// <summary>V2's <c>recovery_s</c> includes the second outage here, and that of V1.5 does not.</summary>
     [Fact]

@@ -1,5 +1,3 @@
-using WalSweep.Analysis.Text;
-
 namespace WalSweep.Analysis.Charts;
 
 /// <summary>Shows replicas that do not recover in a cell of another colour. The square covers their share of the cell.</summary>

@@ -1,5 +1,4 @@
 using WalSweep.Analysis.Maps;
-using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Sampling;
 
 namespace WalSweep.Analysis.Charts;

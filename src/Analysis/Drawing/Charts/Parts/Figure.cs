@@ -1,5 +1,3 @@
-using WalSweep.Analysis.Text;
-
 namespace WalSweep.Analysis.Charts;
 
 /// <summary>A picture with its words, for a file or a page.</summary>

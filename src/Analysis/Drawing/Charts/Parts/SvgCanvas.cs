@@ -1,6 +1,5 @@
 using System.Xml.Linq;
 using WalSweep.Analysis.Maps;
-using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Charts;
 

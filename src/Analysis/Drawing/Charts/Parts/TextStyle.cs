@@ -1,5 +1,3 @@
-using WalSweep.Analysis.Text;
-
 namespace WalSweep.Analysis.Charts;
 
 /// <summary>A style of <see cref="Theme"/> for text, with the sizes that a layout needs. Widths are generous estimates.</summary>

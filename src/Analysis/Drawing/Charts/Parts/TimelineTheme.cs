@@ -1,5 +1,3 @@
-using WalSweep.Analysis.Trials;
-
 namespace WalSweep.Analysis.Charts;
 
 /// <summary>

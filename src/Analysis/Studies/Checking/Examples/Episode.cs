@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Checking;
 

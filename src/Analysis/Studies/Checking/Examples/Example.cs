@@ -2,10 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using WalSweep.Analysis.Text;
-using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Scenarios;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Checking;
 

@@ -1,5 +1,3 @@
-using WalSweep.Sweep.Space;
-
 namespace WalSweep.Analysis.Checking;
 
 /// <summary>

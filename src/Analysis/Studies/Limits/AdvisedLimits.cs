@@ -1,7 +1,4 @@
 using WalSweep.Analysis.Experiments;
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Studies;
 
@@ -27,7 +24,7 @@ internal sealed record AdvisedLimits(SweepConfig Config, ProtocolVersion Version
 
 /// <summary>Finds the <see cref="AdvisedLimits"/> in the answer's rows. There are none if another program defines the version.</summary>
 /// <param name="Sweep">It ends where the sweep has got to.</param>
-internal sealed record LimitStudy(SweepConfig Sweep) : IStudy<AdvisedLimits?>
+internal sealed record AdvisedLimitsStudy(SweepConfig Sweep) : IStudy<AdvisedLimits?>
 {
     public AdvisedLimits? Run(Lab lab)
     {
@@ -54,10 +51,10 @@ internal static class LimitFindings
 {
     extension(SweepFindings findings)
     {
-        internal AdvisedLimits? Limits => findings.Get(new LimitStudy(findings.Done));
+        internal AdvisedLimits? Limits => findings.Get(new AdvisedLimitsStudy(findings.Done));
 
         /// <summary>What each limit saves and costs. It is empty unless the sweep has a version with V2's limits.</summary>
         internal List<LimitEffect> LimitEffects =>
-            findings.Limits is { HasLimits: true } limits ? findings.Get(new EffectStudy(limits.Sample, limits.Version)) : [];
+            findings.Limits is { HasLimits: true } limits ? findings.Get(new LimitEffectStudy(limits.Sample, limits.Version)) : [];
     }
 }

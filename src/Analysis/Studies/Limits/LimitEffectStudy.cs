@@ -2,7 +2,6 @@ using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
-using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Studies;
 
@@ -10,7 +9,7 @@ namespace WalSweep.Analysis.Studies;
 /// Finds what each limit of a sweep saves and costs. Blocks of scenarios run in parallel and leave only their sums, so a large
 /// sample needs no more memory than a small one.
 /// </summary>
-internal sealed record EffectStudy(ScenarioSet Sample, ProtocolVersion Version) : ISavedStudy<List<LimitEffect>>
+internal sealed record LimitEffectStudy(ScenarioSet Sample, ProtocolVersion Version) : ISavedStudy<List<LimitEffect>>
 {
     /// <summary>A mean of fewer scenarios would say little.</summary>
     private const int _leastAffected = 10;
