@@ -1,6 +1,4 @@
-using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Maps;
-using WalSweep.Analysis.Measures;
 
 namespace WalSweep.Analysis.Studies;
 
