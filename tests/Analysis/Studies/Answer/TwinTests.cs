@@ -27,10 +27,13 @@ public sealed class TwinTests
         ["v2_recommended"] = ProtocolVersion.Create<ProtocolV2Recommended>("twin", "Twin"),
     };
 
-    public static TheoryData<string> Versions => [.. Variant.Named.Select(version => version.Name)];
+    /// <summary>The small sample has the proposal's two versions, and a mix of rules.</summary>
+    public static TheoryData<string> Versions =>
+        [.. TestSample.Cases(Variant.Named.Select(version => version.Name), name => name is "v1_5" or "v2" or "v1_5_patched")];
 
     [Theory]
     [Heavy]
+    [Sampled]
     [MemberData(nameof(Versions))]
     public void A_twin_gets_the_same_rows_table_promises_and_deciding_settings(string name)
     {
