@@ -13,7 +13,7 @@ public sealed class ExportTests : IDisposable
     private const double _mi = 1 << 20, _gi = 1 << 30;
 
     private const string _server = """
-        { "name": "one", "count": 1, "protocols": ["v2"], "server": { "volumes": 1, "bandwidth": "500MiB/s" },
+        { "name": "one", "count": 1, "protocols": ["v2"], "server": { "volumes": 1, "bandwidth": "none" },
           "weather": { "outage": "30s" } }
         """;
 
@@ -213,7 +213,7 @@ public sealed class ExportTests : IDisposable
               "parameters": { "write_rate": "1MB/s", "rebuild_tail": "streamed", "rebuild_rate": "100MiB/s", "catchup_rate": "100MiB/s" },
               "weather": { "outage": "10min" } }
             """;
-        Assert.Contains("whole after 27 min", Done(Reply.To("server", Save(Config, "volumes.json"))).Output, StringComparison.Ordinal);
+        Assert.Contains("whole after 28 min", Done(Reply.To("server", Save(Config, "volumes.json"))).Output, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -56,10 +56,12 @@ public sealed partial class VolumeListTests : IDisposable
     }
 
     [Theory]
-    [InlineData(2001)]
-    [InlineData(9000)]
+    [Heavy]
+    [Sampled]
+    [InlineData(100_001)]
+    [NightlyData(1_100_000)]
     public void Too_many_volumes_are_refused(int count) => Assert.Contains(
-        "at most 2,000 volumes", Run("size\n" + string.Concat(Enumerable.Repeat("1GB\n", count))).Errors, StringComparison.Ordinal);
+        "at most 100,000 volumes", Run("size\n" + string.Concat(Enumerable.Repeat("1GB\n", count))).Errors, StringComparison.Ordinal);
 
     [Fact]
     public void A_write_rate_that_nobody_gave_is_named()

@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using WalSweep.Analysis.Measures;
 using WalSweep.Questions.Goals;
 using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Space;
 
 namespace WalSweep.Cli;
 
@@ -27,6 +28,15 @@ internal sealed class CompareOption : Option<string[]>
             + "lost_writes=0. Quote it for the shell. Can be repeated. Exits with 4 if no version meets it. MEASURE is one of "
             + $"{string.Join(", ", Measure.Named.Select(measure => measure.Key))}.",
     };
+
+    /// <summary>Adds the keys and the measures of whole nodes to the help and to the completions.</summary>
+    public void AllowNodes()
+    {
+        string[] measures = [.. Measure.OfNodes.Select(measure => measure.Key)];
+        CompletionSources.Add([.. NodeParameters.All.Select(setting => setting.Key)]);
+        Goals.CompletionSources.Add(measures);
+        Goals.Description += $" For whole nodes, it can also be {string.Join(", ", measures)}.";
+    }
 
     public string[] WordsIn(ParseResult call) => call.GetValue(this) ?? [];
 

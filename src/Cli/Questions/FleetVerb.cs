@@ -13,9 +13,12 @@ namespace WalSweep.Cli;
 /// <summary><c>fleet</c>: the rebuilds, stalls and WAL of a year, by class of volume and by incident.</summary>
 internal sealed class FleetVerb() : Verb(FleetSpec.Key, $"walsweep fleet {ShippedConfigs.Fleet}")
 {
-    private const string _page = "index.html", _table = $"{FleetPage.Name}.csv", _figure = $"{FleetPage.Name}.svg";
-    private const string _slide = $"slide-{FleetPage.Name}.png", _experiments = "experiments";
+    private const string _page = "index.html", _table = $"{FleetPage.Name}.csv", _experiments = "experiments";
     private const int _widestLine = 100;
+
+    private static readonly string[] _slideNames = [RollingText.SlideName, FleetPage.Name];
+
+    private static string[] Pictures => [.. _slideNames.Select(FigureFile), .. _slideNames.Select(SlideFile)];
 
     public override Command Build(Streams streams)
     {
@@ -23,15 +26,17 @@ internal sealed class FleetVerb() : Verb(FleetSpec.Key, $"walsweep fleet {Shippe
         path.Suggest(() => [ShippedConfigs.Fleet]);
         var compare = new CompareOption
         {
-            Description = "Gives the year for each value, such as retention_bytes=4GiB,64GiB. With --goal, finds each class's value.",
+            Description = "Gives the year for each value, such as retention_bytes=4GiB,64GiB or bandwidth=10Gbit/s,25Gbit/s. "
+                + "With --goal, finds the value of each class, or one for the whole fleet.",
         };
-        var config = new ConfigArguments(path) { Compare = compare, SetExample = "retention_bytes=8GiB, or db.retention_bytes=46GiB" };
+        compare.AllowNodes();
+        var config = new ConfigArguments(path) { Compare = compare, SetExample = "nodes=50, db.retention_bytes=46GiB or write_rate=x2" };
         var only = CommandSyntax.TextOption(
             FleetSpec.OnlyOption, "name,name", "Keeps only these classes, incidents or roles, such as db,deploy or primary.");
         var table = CommandSyntax.OutputOption("--csv", "Also writes every experiment into this file.");
         var folder = SweepArguments.Out("The folder for the page, its slide and its experiments. [default: results/<config name>]");
         var (open, threads) = (SweepArguments.Open(), SweepArguments.Threads());
-        var command = new Command(Name, "Adds up a year of a whole fleet: rebuilds, stalls and WAL, by class of volume and by incident.");
+        var command = new Command(Name, "Adds up a year of a whole fleet on its nodes: rolling deploys, rebuilds, stalls and WAL.");
         config.AddTo(command);
         Array.ForEach<Option>([compare.Goals, only, table, folder, open, threads], command.Add);
         command.SetAction(call =>
@@ -40,7 +45,7 @@ internal sealed class FleetVerb() : Verb(FleetSpec.Key, $"walsweep fleet {Shippe
             var fleet = FleetReader.Load(config.PathIn(call), config.ChangesIn(call)).Only(names);
             var root = SweepArguments.FolderFor(fleet.Common.Name, call.GetValue(folder));
             OutputFile.Require(call.GetValue(table));
-            AnswerFolder.Reserve(root, _page, _table, _figure, _slide);
+            AnswerFolder.Reserve(root, [_page, _table, .. Pictures]);
             streams.Warn(fleet.Warnings);
 
             var threadCount = SweepArguments.OrAllProcessors(call.GetValue(threads));
@@ -77,15 +82,15 @@ internal sealed class FleetVerb() : Verb(FleetSpec.Key, $"walsweep fleet {Shippe
     {
         IEnumerable<string> Wrap(string text) => TerminalLayout.Wrap(text, Math.Min(streams.Width, _widestLine));
         IEnumerable<string> Lines(ReportTable table) => streams.Fit(table with { Caption = "" });
-        if (study.Goals.Count > 0)
+        if (study.HasGoal)
         {
             streams.Give([.. Wrap(FleetText.GoalTitle(study)), .. Wrap(FleetText.GoalAnswer(study)), .. Lines(FleetTables.Goals(study))]);
-            streams.Give(["", .. FleetText.GoalNotes(study).SelectMany(Wrap), ""]);
+            streams.Give(FleetText.GoalNotes(study) is [_, ..] notes ? ["", .. notes.SelectMany(Wrap), ""] : [""]);
         }
 
         streams.Give(FleetText.Opening(study).Prepend(FleetText.Headline(study)).SelectMany(Wrap));
         streams.Give([.. Lines(FleetTables.Year(study)), .. Wrap(FleetTables.Footnote)]);
-        streams.Give(study.Fleet.Incidents.Count > 1 ? Lines(FleetTables.Incidents(study)) : []);
+        streams.Give([.. Lines(FleetTables.Incidents(study)), .. FleetTables.OnMarks(study).SelectMany(Wrap)]);
         streams.Give(["", .. FleetNotes.Of(study).SelectMany(Wrap)]);
     }
 
@@ -102,7 +107,7 @@ internal sealed class FleetVerb() : Verb(FleetSpec.Key, $"walsweep fleet {Shippe
                select word,
         ];
         var command = CommandText.Of([FleetSpec.Key, config, .. changes.SelectMany(change => change.Arguments), .. values]);
-        var isNew = study.Fleet.LeftOut.Count > 0 && values.Length > 0;
+        var isNew = study.Fleet.LeftOut.Count > 0 && values.Length > 0 && !study.Question!.IsAboutFact;
         return isNew ? ["", $"The whole year with the values of {study.Main.Label}:", $"    {command}"] : [];
     }
 
@@ -116,17 +121,24 @@ internal sealed class FleetVerb() : Verb(FleetSpec.Key, $"walsweep fleet {Shippe
             OutputFile.Write(tablePath, csv, streams);
         }
 
-        var png = InParallel.Begin(() => ReportSlides.Of(page.Slide).ToPng());
+        (string, byte[]) Png(DeckSlide slide) => (SlideFile(slide.Name), ReportSlides.Of(slide).ToPng());
+        var slides = page.Slides;
+        var pngs = InParallel.Begin(() => slides.ConvertAll(Png));
         var configs = page.Configs.Select(config => (Name: Path.Combine(_experiments, config.Name), config.Content)).ToList();
-        List<(string Name, byte[] Content)> files = [.. configs, (_table, csv), (_figure, SvgWriter.ToBytes(page.Slide.Figure))];
-        var problem = PngPictures.ProblemOf(() => files.Add((_slide, png.GetAwaiter().GetResult())));
+        var figures = slides.Select(slide => (FigureFile(slide.Name), SvgWriter.ToBytes(slide.Figure)));
+        List<(string Name, byte[] Content)> files = [.. configs, (_table, csv), .. figures];
+        var problem = PngPictures.ProblemOf(() => files.AddRange(pngs.GetAwaiter().GetResult()));
         streams.Say(problem is null ? [] : [$"The fleet has no slide: {problem}"]);
-        var html = SlideLinks.AddTo(PageWriter.Write(page.ToPage()), problem is null ? [_slide] : []);
+        var html = SlideLinks.AddTo(PageWriter.Write(page.ToPage()), problem is null ? slides.ConvertAll(one => SlideFile(one.Name)) : []);
 
         var experiments = new DirectoryInfo(Path.Combine(root, _experiments));
         var earlier = experiments.Exists ? experiments.EnumerateFiles().Select(file => Path.Combine(_experiments, file.Name)) : [];
-        string[] stale = [_page, _slide, .. earlier.Except(configs.Select(config => config.Name))];
+        string[] stale = [_page, .. Pictures, .. earlier.Except(configs.Select(config => config.Name))];
         new AnswerFolder(root, streams) { ListsFiles = false }.Write([.. files, (_page, Encoding.UTF8.GetBytes(html))], stale);
         FileLink.Say("Each class under each version: ", Path.Combine(root, _page), "", streams);
     }
+
+    private static string FigureFile(string slide) => $"{slide}.svg";
+
+    private static string SlideFile(string slide) => $"slide-{slide}.png";
 }

@@ -25,6 +25,21 @@ internal sealed class PausingTrial
         version.Start(in parameters, ref _state);
     }
 
+    /// <summary>Holds back the orders to rebuild from now on, or lets them through again. The next step applies that.</summary>
+    public void HoldCopies(bool holds, double nowS)
+    {
+        _state.HoldsCopies = holds;
+        for (var node = 0; node <= _state.ReplicaCount; node++)
+        {
+            ref var replica = ref _state.Replicas[node];
+            if (replica.State is ReplicaState.NeedsRebuild or ReplicaState.Degraded)
+            {
+                replica.NotBeforeS = Math.Max(replica.NotBeforeS, nowS);
+                _state.DirtyNodes |= 1 << node;
+            }
+        }
+    }
+
     /// <summary>Applies faults, and all events up to a time. With +∞ it runs to the end.</summary>
     public void Continue(ReadOnlySpan<Fault> faults, double throughS)
     {
@@ -54,7 +69,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         state.Begin(in parameters);
         Unsafe.As<TrialState, Simulator<TRules, TScope, NoObserver>>(ref state).Begin([]);
         state.IsPaused = true;
-        state.HasSearchScope = false;
+        state.HasSearchScope = state.HoldsCopies = false;
     }
 
     public static void Continue(ReadOnlySpan<Fault> faults, ref TrialState state)

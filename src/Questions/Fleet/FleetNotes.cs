@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Measures;
 using WalSweep.Questions.Alternatives;
+using WalSweep.Questions.Nodes;
 using static WalSweep.Sweep.Space.VolumeParameters;
 
 namespace WalSweep.Questions.Fleet;
@@ -7,8 +8,7 @@ namespace WalSweep.Questions.Fleet;
 /// <summary>The sentences without which a fleet's tables would mislead.</summary>
 internal static class FleetNotes
 {
-    private const string _leftOut = "The tables leave out incidents that overlap by chance, handing over a primary before a deploy, and "
-        + "volumes that share a link. For the load on one machine, start from walsweep configs server.";
+    private const string _leftOut = "The tables leave out incidents that overlap by chance, and handing over a primary before a deploy.";
 
     private const string _onSafety =
         "That includes faults that overlap. For how often they lose writes, run an experiment on a replica, and read its scorecard.";
@@ -16,7 +16,19 @@ internal static class FleetNotes
     private const string _onStranded =
         "A replica that never recovers counts as one rebuild, and as the slowest. The data sent and the time are then unknown (–).";
 
+    /// <summary>A cause of at least this share of an incident's rebuilds gets a note.</summary>
+    private const double _notableShare = 0.1;
+
     private const string _waits = "makes writes wait while a replica is away or recovers. So it misses little WAL.";
+
+    /// <summary>The notes that are the same for most fleets. Only the page has them.</summary>
+    public static List<string> General(FleetStudy study)
+    {
+        var link = $"{ComparisonNotes.OnOwnLink} To let every version stream them on the copy's link, add "
+            + $"--set {RecoveryParameters.RebuildTail.Key}=shared";
+        var streams = study.Years.SelectMany(year => year.Parts).Any(part => part.StreamsOnOwnLink);
+        return [.. study.Safety.Count > 0 ? [_onSafety] : Array.Empty<string>(), .. streams ? [link] : Array.Empty<string>(), _leftOut];
+    }
 
     /// <summary>What follows the tables, a line each.</summary>
     public static List<string> Of(FleetStudy study)
@@ -28,8 +40,6 @@ internal static class FleetNotes
 
         var (experiment, _, values, _) = parts.MaxBy(part => part.Values.Length)!;
         var sweep = experiment.Config.With([.. study.Fleet.Common.Protocols]);
-        var link = $"{ComparisonNotes.OnOwnLink} To let every version stream them on the copy's link, add "
-            + $"--set {RecoveryParameters.RebuildTail.Key}=shared";
         return
         [
             .. Cause(Measure.Lost, "the losses follow", namesClass: true),
@@ -41,11 +51,9 @@ internal static class FleetNotes
             .. OnClasses(parts, HasQuorumOfAll, $"a quorum with one replica {_waits}"),
             .. OnClasses(parts, IsCapped, $"{RetentionBytes.Key} exceeds {WalCapacityBytes.Key}, so the device caps it."),
             .. OnFullDevices(parts),
-            .. ComparisonNotes.OnSafety(study.Safety),
-            .. study.Safety.Count > 0 ? [_onSafety] : Array.Empty<string>(),
-            .. parts.Exists(part => part.StreamsOnOwnLink) ? [link] : Array.Empty<string>(),
+            .. OnNodes(study),
             .. values.OfType<SettingChange>().SelectMany(value => ComparisonNotes.OnTiedSettings(sweep, values, value.Setting)),
-            _leftOut,
+            .. ComparisonNotes.OnSafety(study.Safety),
         ];
     }
 
@@ -70,5 +78,20 @@ internal static class FleetNotes
         var byClasses = parts.Where(Fills).GroupBy(part => part.Version.Label).GroupBy(ClassesOf, ofVersion => ofVersion.Key);
         var places = string.Join("; ", byClasses.Select(same => $"in {same.Key} under {FleetText.Few([.. same])}"));
         return places.Length > 0 ? [$"The WAL device fills {places}."] : [];
+    }
+
+    /// <summary>What the link and the limits on recoveries do to the main version, each after the first incident that shows it.</summary>
+    private static IEnumerable<string> OnNodes(FleetStudy study)
+    {
+        static string? OnWaiting(NodeResult nodes) => nodes.CopiedForWaiting / nodes.Copied is >= _notableShare and var share
+            ? $"{NumberText.Percent(share)} of the rebuilt volumes would have caught up, without the wait for a turn and the shared link."
+            : null;
+        IEnumerable<string> First(Func<NodeResult, string?> noteOf) =>
+            (from year in study.Years.Where(year => year.Version.Equals(study.Main))
+             from part in year.ByIncident.Select(incident => incident.Parts[0])
+             let note = noteOf(part.Nodes!)
+             where note is not null
+             select $"Under {year.Name}, after \"{part.Experiment.Incident.Name}\": {note}").Take(1);
+        return First(nodes => nodes.OnLink).Concat(First(OnWaiting));
     }
 }

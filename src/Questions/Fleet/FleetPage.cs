@@ -1,6 +1,7 @@
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
+using WalSweep.Analysis.Statistics;
 
 namespace WalSweep.Questions.Fleet;
 
@@ -14,6 +15,9 @@ internal sealed class FleetPage(FleetStudy study, Func<string, string> commandFo
     /// <summary>A slide with more rows could not be read from the back of a room.</summary>
     private const int _mostSlideRows = 8;
 
+    private const string _onWhole = "A node is whole once all its volumes are in sync. The time counts from the end of its outage. "
+        + "A rolling incident takes one node at a time, so its time adds up each node's outage and the wait until it is whole.";
+
     /// <summary>The measures of an experiment, each with its name in the file.</summary>
     private static readonly (string Name, Measure Measure, bool IsOnPage)[] _measures =
     [
@@ -24,6 +28,10 @@ internal sealed class FleetPage(FleetStudy study, Func<string, string> commandFo
         ("wal_bytes_max", Measure.PeakWal, true),
     ];
 
+    /// <summary>The same for an incident's nodes, so all its rows have the same values.</summary>
+    private static readonly (string Name, Measure Measure)[] _ofNodes =
+        [("whole_mean_s", Measure.MeanWhole), ("whole_p99_s", Measure.WholeP99), ("rolling_s", Measure.RollingTime)];
+
     private readonly List<Line> _lines = [.. study.Years.SelectMany(year => year.Parts, (year, part) => new Line(year, part))];
 
     /// <summary>Each experiment as a sweep, by the name of its file.</summary>
@@ -32,13 +40,17 @@ internal sealed class FleetPage(FleetStudy study, Func<string, string> commandFo
 
     public ReportTable Experiments => field ??= ExperimentTable();
 
-    public DeckSlide Slide => field ??= DrawSlide();
+    /// <summary>That of a rolling incident, if there is one, and then that of the rebuilds.</summary>
+    public List<DeckSlide> Slides =>
+        field ??= RollingText.Of(study) is { } rolling ? [rolling.Slide(SlideYears), DrawSlide()] : [DrawSlide()];
+
+    private List<FleetYear> SlideYears => [.. study.Years.Intersect(FleetText.Featured(study).Union(study.Years).Take(_mostSlideRows))];
 
     public ReportPage ToPage()
     {
-        var (common, hasGoal) = (study.Fleet.Common, study.Goals.Count > 0);
+        var (common, hasGoal) = (study.Fleet.Common, study.HasGoal);
         static ReportTable Stacked(ReportTable table) => table with { IsStackedOnPhones = true };
-        var goal = !hasGoal ? null : new ReportSection("goal", "Each class's value")
+        var goal = !hasGoal ? null : new ReportSection("goal", study.Goals.Count > 0 ? "Each class's value" : "Each version's value")
         {
             Display = SectionDisplay.AsAnswer,
             Tables = [FleetTables.Goals(study)],
@@ -48,56 +60,85 @@ internal sealed class FleetPage(FleetStudy study, Func<string, string> commandFo
         {
             Display = SectionDisplay.AsAnswer,
             Tables = [Stacked(FleetTables.Year(study))],
-            Remarks = [FleetTables.Footnote, .. FleetNotes.Of(study)],
+            Remarks = [FleetTables.Footnote, .. FleetNotes.Of(study), .. FleetNotes.General(study)],
+            Commands = [.. CauseCommands()],
+        };
+        var incidents = new ReportSection("incidents", "Each incident")
+        {
+            Display = SectionDisplay.AsAnswer,
+            Tables = [Stacked(FleetTables.Incidents(study, hasAll: true))],
+            Remarks = [_onWhole, .. FleetTables.OnMarks(study)],
         };
         var classes = new ReportSection("classes", "Each class under each version")
         {
-            Tables = [FleetTables.Year(study, hasAllClasses: true), FleetTables.Incidents(study, hasAllClasses: true)],
+            Tables = [FleetTables.Year(study, hasAllClasses: true), FleetTables.RebuildsOfClasses(study)],
         };
         var commands = _lines.DistinctBy(line => line.FileName).Select(line => new ReportCommand(line.Title, commandFor(line.FileName)));
         var experiments = new ReportSection("experiments", "Each experiment, and the command for its report")
         {
+            Paragraphs = ["A command simulates one volume, without the others on its node. So its recoveries can be faster."],
             Tables = [Experiments],
             Commands = [.. commands],
         };
-        ReportSection?[] sections = [goal, year, ReportSection.Of("rebuilds", Slide), classes, experiments];
+        var slides = Slides.Select(slide => ReportSection.Of(slide.Name == Name ? "rebuilds" : slide.Name, slide));
+        ReportSection?[] sections = [goal, year, incidents, .. slides, classes, experiments];
         var title = hasGoal ? FleetText.GoalTitle(study) : common.Title;
-        var origin = $"Each class, incident and role is an experiment of {NumberText.Counted(study.Scenarios, "scenario")}.";
+        var scenarios = NumberText.Counted(_lines.Min(line => line.Part.Result.Scenarios), "scenario");
+        var nodes = NumberText.Counted(_lines.Min(line => line.Part.Nodes!.Outcomes.Length), "whole node");
+        var origin = $"Each class, incident and role has at least {scenarios}, and each incident at least {nodes}.";
         return new(title, common.Note, origin, Opening: [], common.Protocols, [.. sections.OfType<ReportSection>()])
         {
             Finding = hasGoal ? FleetText.GoalAnswer(study) : FleetText.Headline(study),
-            Cautions = FleetText.Opening(study),
+            Cautions = hasGoal ? [FleetText.Headline(study), .. FleetText.Opening(study)] : FleetText.Opening(study),
         };
+    }
+
+    /// <summary>For the explained version and the main one: where most rebuilds come from, and the command that shows why.</summary>
+    private IEnumerable<ReportCommand> CauseCommands()
+    {
+        foreach (var year in new[] { FleetText.Explained(study), study.Years.FindLast(one => one.Version.Equals(study.Main))! }.Distinct())
+        {
+            if (FleetText.LargestCause(year, Measure.MeanRebuilds, namesClass: false) is { } cause)
+            {
+                var line = new Line(year, cause.Parts.MaxBy(part => part.Sum(Measure.MeanRebuilds))!);
+                var purpose = $"{FleetText.CauseOfRebuilds(year)[0]} To see why in {line.Experiment.Class.Name}";
+                yield return new(purpose, commandFor(line.FileName));
+            }
+        }
     }
 
     /// <summary>All bars have one scale. The WAL stands beside them, because that is what fewer rebuilds cost.</summary>
     private DeckSlide DrawSlide()
     {
-        var years = study.Years.Intersect(FleetText.Featured(study).Union(study.Years).Take(_mostSlideRows)).ToList();
+        var years = SlideYears;
         var (incidents, harms) = (FleetTables.IncidentsOf(study), FleetTables.RareHarmsIn(study));
-        var most = years.Max(year => incidents.Max(incident => incident.Rebuilds(year)));
-        CellLine[] Bar(double rebuilds) => rebuilds == 0
+        var most = years.Max(year => incidents.Max(incident => incident.Rebuilds(year).Value));
+        CellLine[] Bar(Measured rebuilds) => rebuilds.Value == 0
             ? [new(FleetText.Count(rebuilds), TextStyle.Detail)]
-            : [new(FleetText.Count(rebuilds), TextStyle.Detail), CellLine.Bar(rebuilds / most, DeckStyles.Rebuilds)];
+            : [new(FleetText.Count(rebuilds), TextStyle.Detail), CellLine.Bar(rebuilds.Value / most, DeckStyles.Rebuilds)];
         BarRow RowOf(FleetYear year) => new(
         [
             [new(year.Name, TextStyle.Strong)],
             .. incidents.Select(incident => Bar(incident.Rebuilds(year))),
             [new(FleetText.Count(year.Rebuilds), TextStyle.Strong)],
-            .. harms.Select(harm => new CellLine[] { new(FleetText.Count(year.Sum(harm.Measure)), TextStyle.Detail) }),
+            .. harms.Select(harm => new CellLine[] { new(FleetText.CountOfHarm(year.Yearly(harm.Measure)), TextStyle.Detail) }),
             [new(NumberText.RoughBytes(year.WalBytes), TextStyle.Detail)],
         ]);
         List<string> headings =
-            ["rebuilds after", .. incidents.Select(one => one.Heading), "in all", .. harms.Select(one => one.Heading), "WAL"];
-        var tuned = study.Goals is [var goal, ..] ? $", with each class's {goal.Own.Search.Setting.Key} set for the goal" : "";
-        string[] line = [$"A year of {NumberText.Counted(years[0].Volumes, "volume")}{tuned}.", .. FleetText.Opening(study)];
-        return new(Name, FleetText.Headline(study), new BarTable(headings, years.ConvertAll(RowOf)), string.Join(' ', line));
+        [
+            "rebuilds after", .. incidents.Select(one => one.Heading), "in all", .. harms.Select(one => one.Heading),
+            FleetTables.WalHeading,
+        ];
+        var tuned = study.AsConfigured is null ? "" : $", with each class's {study.Question!.Setting.Key} set for the goal";
+        string[] line = [$"A year of {NumberText.Counted(years[0].Volumes, "volume")}{tuned}.", .. FleetText.BesideRebuilds(study)];
+        return new(Name, FleetText.OnRebuilds(study), new BarTable(headings, years.ConvertAll(RowOf)), string.Join(' ', line));
     }
 
     private ReportTable ExperimentTable()
     {
         static ReportColumn Words(string name, string? heading) => new(name, heading, IsNumber: false);
         static ReportCell Count(double count) => TableCells.Number(count, FleetText.Count(count));
+        static ReportCell Rebuilds(Measured count) => TableCells.Number(count.Value, FleetText.Count(count));
         var columns = new TableColumns<Line>
         {
             { Words("protocol", "version"), line => TableCells.Version(line.Part.Version) },
@@ -107,7 +148,7 @@ internal sealed class FleetPage(FleetStudy study, Func<string, string> commandFo
             { Words("values", "with"), line => ReportCell.Of(Change.Describe(line.Part.Values)) },
             { "volumes", null, line => TableCells.Count(line.Experiment.Class.Volumes) },
             { "cases_per_year", "cases a year", line => Count(line.Experiment.PerYear) },
-            { "rebuilds_per_year", "rebuilds a year", line => Count(line.Part.Sum(Measure.MeanRebuilds)) },
+            { "rebuilds_per_year", "rebuilds a year", line => Rebuilds(line.Part.Yearly(Measure.MeanRebuilds)) },
             { "scenarios", null, line => TableCells.Count(line.Part.Result.Scenarios) },
         };
         foreach (var (name, measure, isOnPage) in _measures)
@@ -117,6 +158,26 @@ internal sealed class FleetPage(FleetStudy study, Func<string, string> commandFo
         }
 
         columns.Add(Words("command", null), line => ReportCell.Of(commandFor(line.FileName)));
+        void AddEnds(string name, Func<FleetPart, Measured> of)
+        {
+            columns.Add($"{name}_low", null, line => TableCells.Number(of(line.Part).Interval.Low, ""));
+            columns.Add($"{name}_high", null, line => TableCells.Number(of(line.Part).Interval.High, ""));
+        }
+
+        AddEnds("rebuilds_per_year", part => part.Yearly(Measure.MeanRebuilds));
+        foreach (var (name, measure, _) in _measures.Where(one => one.Measure.Statistic != Statistic.Peak))
+        {
+            AddEnds(name, part => part.Result.Shown(measure));
+        }
+
+        columns.Add("nodes_simulated", null, line => TableCells.Count(line.Part.Nodes!.Outcomes.Length));
+        foreach (var (name, measure) in _ofNodes)
+        {
+            Measured TimeOf(FleetPart part) => part.Nodes!.TotalOf(measure, part.RollingNodes).Estimate;
+            columns.Add(name, null, line => TableCells.Number(TimeOf(line.Part).Value, ""));
+            AddEnds(name, TimeOf);
+        }
+
         return columns.Of(Name, "Every experiment", _lines, line => line.Part.Version.Name);
     }
 

@@ -1,7 +1,9 @@
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
+using WalSweep.Analysis.Studies;
 using WalSweep.Questions.Alternatives;
 using WalSweep.Questions.Goals;
+using WalSweep.Questions.Nodes;
 using WalSweep.Sweep.Running;
 
 namespace WalSweep.Questions.Fleet;
@@ -9,9 +11,21 @@ namespace WalSweep.Questions.Fleet;
 /// <summary>The answer of <c>walsweep fleet</c>: a year for each version, and for each value that is compared.</summary>
 /// <param name="Fleet">Its classes have the versions that are shown.</param>
 /// <param name="Years">By version, and then by value.</param>
-/// <param name="Goals">By version, and then by class. Empty without a goal.</param>
+/// <param name="Goals">By version, and then by class. Empty unless each class has a goal of its own.</param>
 internal sealed record FleetStudy(FleetSpec Fleet, List<FleetYear> Years, List<ClassGoal> Goals)
 {
+    /// <summary>V2 recommended may fill the WAL device, so a fair comparison lets V2 do that too.</summary>
+    public static Variant MoreRetention { get; } = Design.Of(ProtocolVersion.V2).With(ChangeSet.LargestRetention)
+        .AsVariant("v2_more_retention", "V2 with more retention", ProtocolVersion.V2);
+
+    /// <summary>Null without a goal.</summary>
+    public GoalQuestion? Question { get; private init; }
+
+    public bool HasGoal => Question is not null;
+
+    /// <summary>By version. Empty unless one value must serve all classes.</summary>
+    public List<NodeGoal> GoalsOfAll { get; private init; } = [];
+
     /// <summary>Whether each version keeps acknowledged writes, if faults overlap.</summary>
     public List<SafetyFinding> Safety { get; private init; } = [];
 
@@ -21,10 +35,19 @@ internal sealed record FleetStudy(FleetSpec Fleet, List<FleetYear> Years, List<C
     /// <summary>The version whose classes are shown first: V2, if it is there.</summary>
     public ProtocolVersion Main => Fleet.Common.MainVersion;
 
-    public int Scenarios => Years[0].Parts[0].Result.Scenarios;
-
     /// <summary>False if there is a goal, and no version meets it in all classes.</summary>
-    public bool IsMet => Goals.Count == 0 || Goals.GroupBy(goal => goal.Version).Any(same => same.All(goal => goal.Own.IsMet));
+    public bool IsMet => !HasGoal || GoalsOfAll.Exists(goal => goal.Row.IsMet)
+        || Years.Exists(year => Goals.Count > 0 && GoalsOf(year).All(goal => goal.Own.IsMet) && MissedTogether(year).Count == 0);
+
+    public IEnumerable<ClassGoal> GoalsOf(FleetYear year) => Goals.Where(goal => goal.Version.Equals(year.Version));
+
+    /// <summary>The classes whose values met the goal when they were found, but miss it beside the values of all others.</summary>
+    public List<string> MissedTogether(FleetYear year) =>
+    [
+        .. from pair in GoalsOf(year).Zip(year.ByClass)
+           where !Question!.IsAboutFact && pair.First.IsMet && !FleetSearch.Meets(Question, pair.Second)
+           select pair.First.Class.Name,
+    ];
 
     /// <summary><paramref name="questionOf"/> reads the options for a class, whose entry size converts their rates.</summary>
     /// <exception cref="ConfigException">The question does not suit the fleet.</exception>
@@ -33,54 +56,73 @@ internal sealed record FleetStudy(FleetSpec Fleet, List<FleetYear> Years, List<C
     {
         var questions = given.Classes.ConvertAll(one => questionOf(one.Config) ?? new(one.Config.Title, []));
         RequireSuitable(given, questions);
-        var fleet = given with { Classes = [.. given.Classes.Zip(questions, WithShownVersions)] };
-        if (questions[0] is GoalQuestion)
-        {
-            return Search(fleet, [.. questions.Cast<GoalQuestion>()], lab);
-        }
+        var fleet = WithShownVersions(given, questions);
+        return questions[0] is GoalQuestion ? Search(fleet, [.. questions.Cast<GoalQuestion>()], lab) : Compare(fleet, questions, lab);
+    }
 
+    private static FleetStudy Compare(FleetSpec fleet, List<ComparisonQuestion> questions, Lab lab)
+    {
         var combinations = questions.ConvertAll(question => question.Combinations());
-        var plans = combinations[0].Select((_, index) => PlanOf(fleet, combinations.Select(ofClass => ofClass[index]))).ToList();
-        var safety = InParallel.Begin(() => FleetSafety.Search(plans.SelectMany(plan => plan, (_, one) => one.Experiment), lab.Stop));
-        FleetYear YearOf(ProtocolVersion version, int index) =>
-            FleetYear.Simulate(plans[index], version, new(fleet.Common, (int)fleet.Common.Count), lab).WithSharedLink(lab) with
-            {
-                Condition = Change.Describe(combinations[0][index]),
-                FileTag = plans.Count == 1 ? "" : FormattableString.Invariant($"{index + 1}"),
-            };
+        var plans = combinations[0].Select((_, index) => new FleetPlan(fleet, combinations.ConvertAll(ofClass => ofClass[index]))).ToList();
+        plans.ForEach(plan => plan.RequirePossible());
+        var experiments = plans.SelectMany(plan => plan.Experiments(), (_, one) => one.Experiment);
+        var safety = InParallel.Begin(() => FleetSafety.Search(experiments, lab.Stop));
+        FleetYear YearOf(ProtocolVersion version, int index) => new YearSimulator(version, lab).Precisely(plans[index]) with
+        {
+            Condition = Change.Describe(combinations[0][index]),
+            FileTag = plans.Count == 1 ? "" : FormattableString.Invariant($"{index + 1}"),
+        };
         List<FleetYear> years = [.. fleet.Common.Protocols.SelectMany(version => plans.Select((_, index) => YearOf(version, index)))];
         return new(fleet, years, Goals: []) { Safety = safety.GetAwaiter().GetResult().WithLossesIn(years) };
     }
 
     private static FleetStudy Search(FleetSpec fleet, List<GoalQuestion> questions, Lab lab)
     {
-        var scenarios = ClassGoal.ScenariosFor(questions[0], fleet.Common.Count);
-        var asked = fleet.Common.Protocols.SelectMany(version => fleet.Classes.Zip(questions, (one, question) => (one, question, version)));
-        var goals = lab.Map([.. asked], ask => ClassGoal.Find(fleet, ask.one, ask.version, ask.question, lab));
-        FleetYear YearOf(ProtocolVersion version, IEnumerable<Change[]> valuesOfClasses)
+        var question = questions[0];
+        var searchesLoad = question.Setting == NodeParameters.Bandwidth || question.Setting == NodeParameters.Nodes;
+        FleetPlan.Of(fleet).RequirePossible(checksLink: !searchesLoad);
+        FleetSearch Under(ProtocolVersion version) => new(fleet, questions, version, lab);
+        FleetStudy study;
+        if (question.IsOfAllClasses)
         {
-            var alone = fleet.Classes.ConvertAll(one => one with { Config = ClassGoal.Alone(one.Config, version).EndingAt(scenarios) });
-            var plan = PlanOf(fleet with { Classes = alone }, valuesOfClasses);
-            var year = FleetYear.Simulate(plan, version, new(fleet.Common, scenarios), lab);
-            return year.WithSharedLink(lab) with { FileTag = version.Name };
+            var answers = lab.Map(fleet.Common.Protocols, version => Under(version).ForAllClasses());
+            study = new(fleet, [.. answers.Select(one => one.Year)], Goals: []) { GoalsOfAll = [.. answers.Select(one => one.Goal)] };
+        }
+        else
+        {
+            var answers = lab.Map(fleet.Common.Protocols, version => Under(version).ForEachClass());
+            study = new(fleet, [.. answers.Select(one => one.Year)], [.. answers.SelectMany(one => one.Goals)])
+            {
+                AsConfigured = question.IsAboutFact ? null : Under(fleet.Common.MainVersion).AsConfigured(),
+            };
         }
 
-        List<FleetYear> years = [.. goals.GroupBy(goal => goal.Version, goal => goal.Values, YearOf)];
-        var asConfigured = YearOf(fleet.Common.MainVersion, fleet.Classes.Select(_ => Array.Empty<Change>()));
-        var safety = FleetSafety.Search(years.SelectMany(year => year.Parts, (_, part) => part.Experiment), lab.Stop);
-        return new(fleet, years, [.. goals]) { Safety = safety.WithLossesIn(years), AsConfigured = asConfigured };
+        var safety = FleetSafety.Search(study.Years.SelectMany(year => year.Parts, (_, part) => part.Experiment), lab.Stop);
+        return study with { Question = question, Safety = safety.WithLossesIn(study.Years) };
     }
 
-    private static List<(FleetExperiment Experiment, Change[] Values)> PlanOf(
-        FleetSpec fleet, IEnumerable<Change[]> valuesOfClasses) =>
-    [
-        .. from pair in fleet.Classes.Zip(valuesOfClasses)
-           from experiment in fleet.ExperimentsOf(pair.First, pair.First.Config, pair.Second)
-           select (experiment, pair.Second),
-    ];
+    private static FleetSpec WithShownVersions(FleetSpec fleet, List<ComparisonQuestion> questions)
+    {
+        var configs = fleet.Classes.Zip(questions, (one, question) => ValueComparison.WithRecommended(one.Config, question)).ToList();
+        if (questions[0].Keys.Count == 0 && NeedsMoreRetention(fleet, configs[0].Protocols))
+        {
+            configs = configs.ConvertAll(config =>
+                config.With([.. config.Protocols.SelectMany(one => one == ProtocolVersion.V2 ? [one, MoreRetention] : new[] { one })]));
+        }
 
-    private static VolumeClass WithShownVersions(VolumeClass volumes, ComparisonQuestion question) =>
-        volumes with { Config = ValueComparison.WithRecommended(volumes.Config, question) };
+        return fleet with { Classes = [.. fleet.Classes.Zip(configs, (one, config) => one with { Config = config })] };
+    }
+
+    private static bool NeedsMoreRetention(FleetSpec fleet, IReadOnlyList<ProtocolVersion> versions)
+    {
+        static bool AllowsIt(VolumeClass one) => ChangeList.Allows(one.Config, ProtocolVersion.V2, [ChangeSet.LargestRetention]);
+        static double LeastRetention(SpaceSpecs specs) => specs.Support(VolumeParameters.RetentionBytes).Min;
+        static bool GetsMore(VolumeClass one) => LeastRetention(one.Config.Specs.For(MoreRetention)) > LeastRetention(one.Config.Specs);
+
+        var comparesBoth = versions.Contains(ProtocolVersion.V2) && versions.Contains(ProtocolVersion.V2Recommended);
+        var isListed = versions.Any(version => version.Name == MoreRetention.Name || version.Label == MoreRetention.Label);
+        return comparesBoth && !isListed && fleet.AllClasses.TrueForAll(AllowsIt) && fleet.Classes.Exists(GetsMore);
+    }
 
     private static void RequireSuitable(FleetSpec fleet, List<ComparisonQuestion> questions)
     {
@@ -99,9 +141,10 @@ internal sealed record FleetStudy(FleetSpec Fleet, List<FleetYear> Years, List<C
 
         if (first is GoalQuestion search)
         {
-            if (search.Goals.Exists(goal => goal.Measure == Measure.Lost))
+            NodeSearch.RequireNoLosses(search);
+            if (search.Goals.Exists(goal => goal.Measure == Measure.RollingTime) && !fleet.Incidents.Exists(one => one.IsRolling))
             {
-                throw Goal.Refusal("writes are mostly lost when faults overlap, and a fleet's incidents never do. Use walsweep check");
+                throw Goal.Refusal($"{Measure.RollingTime.Key} needs an incident with \"{FleetSpec.RollingKey}\": true");
             }
 
             return;

@@ -1,14 +1,19 @@
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
+using WalSweep.Analysis.Statistics;
 using WalSweep.Questions.Goals;
+using WalSweep.Questions.Nodes;
 
 namespace WalSweep.Questions.Fleet;
 
 /// <summary>A fleet's tables for people. Each has a row for each year, and below some years a row for each class.</summary>
 internal static class FleetTables
 {
-    public const string Footnote =
-        "* a year, for each volume. A recovery starts when the outage ends. WAL is the peak of one node, times the volumes.";
+    public const string Footnote = "* a year, for each volume. A recovery starts when the outage ends.";
+
+    public const string WalHeading = "node's WAL";
+
+    private const string _mark = "\u00a0!";
 
     private const int _mostIncidents = 5;
 
@@ -20,43 +25,77 @@ internal static class FleetTables
     }
 
     /// <summary>The incidents, each with a heading. If there are too many, those with the fewest rebuilds share the last.</summary>
-    public static List<(string Heading, Func<FleetYear, double> Rebuilds)> IncidentsOf(FleetStudy study)
+    public static List<(string Heading, Func<FleetYear, Measured> Rebuilds)> IncidentsOf(FleetStudy study)
     {
-        var rebuilds = study.Years.SelectMany(year => year.By(experiment => experiment.Incident.Name))
-            .ToLookup(one => one.Parts[0].Experiment.Incident.Name, one => one.Rebuilds);
+        var rebuilds = study.Years.SelectMany(year => year.ByIncident)
+            .ToLookup(one => one.Parts[0].Experiment.Incident.Name, one => one.Rebuilds.Value);
         var names = rebuilds.Select(same => same.Key).ToList();
         var kept = names.Count <= _mostIncidents ? names.Count : _mostIncidents - 1;
         var largest = names.OrderByDescending(name => rebuilds[name].Max()).Take(kept).ToHashSet();
         string HeadingOf(string name) => largest.Contains(name) ? name : $"{names.Count - kept} others";
-        double After(string heading, FleetYear year) =>
-            year.Parts.Where(part => HeadingOf(part.Experiment.Incident.Name) == heading).Sum(part => part.Sum(Measure.MeanRebuilds));
+        Measured After(string heading, FleetYear year) =>
+            new FleetYear(year.Parts.FindAll(part => HeadingOf(part.Experiment.Incident.Name) == heading)).Rebuilds;
         var headings = names.OrderBy(name => !largest.Contains(name)).Select(HeadingOf).Distinct();
-        return [.. headings.Select(heading => (heading, (Func<FleetYear, double>)(year => After(heading, year))))];
+        return [.. headings.Select(heading => (heading, (Func<FleetYear, Measured>)(year => After(heading, year))))];
     }
 
     public static ReportTable Year(FleetStudy study, bool hasAllClasses = false)
     {
-        static ReportCell Rough(double value, Func<double, string> text) => ReportCell.Of(double.IsNaN(value) ? "–" : text(value));
-        static ReportCell ForEachVolume(FleetYear year, Measure time) => Rough(year.Sum(time) / year.Volumes, NumberText.RoughDuration);
-        static string TimeOrNever(double timeS) => double.IsFinite(timeS) ? NumberText.RoughDuration(timeS) : NumberText.Never;
-
+        static ReportCell Rough(Measured amount, Func<double, string> text) => ReportCell.Of(FleetText.TimeOrBytes(amount, text));
+        static ReportCell ForEachVolume(FleetYear year, Measure time) =>
+            Rough(year.Yearly(time), timeS => NumberText.RoughDuration(timeS / year.Volumes));
         var columns = Named($"{NumberText.Counted(study.Years[0].Volumes, "volume")}, a year");
         columns.Add("rebuilds", "rebuilds", row => Count(row.Year.Rebuilds));
         foreach (var (harm, heading) in RareHarmsIn(study))
         {
-            columns.Add(harm.Key, heading, row => Count(row.Year.Sum(harm)));
+            columns.Add(harm.Key, heading, row => ReportCell.Of(FleetText.CountOfHarm(row.Year.Yearly(harm))));
         }
 
-        columns.Add("sent", "data sent", row => Rough(row.Year.Sum(Measure.MeanSent), NumberText.RoughBytes));
-        columns.Add("recovering", "recovering*", row => ForEachVolume(row.Year, Measure.MeanRecovery));
+        columns.Add("sent", "data sent", row => Rough(row.Year.Yearly(Measure.MeanSent), NumberText.RoughBytes));
+        columns.Add("recovering", "recovering*", row =>
+            ReportCell.Of(ForEachVolume(row.Year, Measure.MeanRecovering).Text + (RecoversAllYear(row.Year) ? _mark : "")));
         columns.Add("no_writes", "no writes*", row =>
             row.Year.Sum(Measure.Stuck) > 0 ? ReportCell.Of("stuck") : ForEachVolume(row.Year, Measure.MeanStall));
-        columns.Add("p99", Measure.RecoveryP99.Heading, row => Rough(row.Year.Result[Measure.RecoveryP99], TimeOrNever));
-        columns.Add("wal", "WAL", row => Rough(row.Year.WalBytes, NumberText.RoughBytes));
+        columns.Add("p99", Measure.RecoveryP99.Heading, row => ReportCell.Of(TimeOrNever(row.Year.Result[Measure.RecoveryP99])));
+        columns.Add("wal", WalHeading, row => ReportCell.Of(NumberText.RoughBytes(row.Year.WalBytes)));
         return Of(hasAllClasses ? "classes" : "year", "A year of the fleet", columns, RowsOf(study, hasAllClasses));
     }
 
-    public static ReportTable Incidents(FleetStudy study, bool hasAllClasses = false)
+    /// <summary>Each incident, with a row for each year. Without <paramref name="hasAll"/>, only the largest and those that roll.</summary>
+    public static ReportTable Incidents(FleetStudy study, bool hasAll = false)
+    {
+        var largest = IncidentsOf(study).ConvertAll(one => one.Heading);
+        var incidents = study.Fleet.Incidents.FindAll(one => hasAll || one.IsRolling || largest.Contains(one.Name));
+        List<Row> rows = [];
+        foreach (var incident in incidents)
+        {
+            var years = study.Years.ConvertAll(year => year.After(incident));
+            rows.Add(new($"{incident.Name}, {NumberText.Plain(incident.PerYear)} on each node", years[0]) { IsHeading = true });
+            rows.AddRange(years.Select(year => new Row($"  {year.Name}", year)));
+        }
+
+        var columns = Named("incidents in a year");
+        void Add(string name, string heading, Func<FleetYear, string> textOf) =>
+            columns.Add(name, heading, row => ReportCell.Of(row.IsHeading ? "" : textOf(row.Year)));
+        Add("rebuilds", "rebuilds", year => FleetText.Count(year.Rebuilds));
+        Add("whole_mean", "node whole, mean", year => MeanWhole(year.Parts[0].Nodes!));
+        Add("whole_p99", "node whole, p99", year => TimeOrNever(year.Parts[0].Nodes!.P99S.Value));
+        if (incidents.Exists(one => one.IsRolling))
+        {
+            Add("rolling", "rolling, all nodes", year => RollingTime(year.Parts[0]));
+        }
+
+        return Of("incidents", "Each incident, and when a node is whole again", columns, rows);
+    }
+
+    /// <summary>What the mark in the tables means. Empty if no row has one.</summary>
+    public static string[] OnMarks(FleetStudy study)
+    {
+        var hasMark = study.Years.Exists(year => year.Parts.Exists(RollingText.OverrunsYear) || year.ByClass.Any(RecoversAllYear));
+        return hasMark ? ["! A year has no room for so many of these, one after the other. They are counted all the same."] : [];
+    }
+
+    public static ReportTable RebuildsOfClasses(FleetStudy study)
     {
         var columns = Named("rebuilds after");
         foreach (var (heading, rebuilds) in IncidentsOf(study))
@@ -64,26 +103,30 @@ internal static class FleetTables
             columns.Add(heading, heading, row => Count(rebuilds(row.Year)));
         }
 
-        return Of("incidents", "Rebuilds a year, by incident", columns, RowsOf(study, hasAllClasses));
+        return Of("rebuilds", "Rebuilds a year, by incident", columns, RowsOf(study, hasAllClasses: true));
     }
 
     /// <summary>For each version, its WAL with the values of all classes. Below it, each class's answer.</summary>
     public static ReportTable Goals(FleetStudy study)
     {
+        if (study.GoalsOfAll.Count > 0)
+        {
+            return NodeGoal.TableOf(study.GoalsOfAll);
+        }
+
         List<Row> rows = [];
         foreach (var year in study.Years)
         {
             rows.Add(new(year.Name, year));
-            foreach (var (ofClass, goal) in year.ByClass.Zip(study.Goals.Where(goal => goal.Version.Equals(year.Version))))
+            foreach (var (ofClass, goal) in year.ByClass.Zip(study.GoalsOf(year)))
             {
                 // The year has the values of only one of a class's rows.
-                var used = goal.WithDevice ?? goal.Own;
                 string LabelOf(GoalRow row) => row == goal.Own ? $"  {goal.Class.Name}" : $"    {row.Condition}";
-                rows.AddRange(goal.Rows.Select(row => new Row(LabelOf(row), ofClass) { Goal = row, IsInYear = row == used }));
+                rows.AddRange(goal.Rows.Select(row => new Row(LabelOf(row), ofClass) { Goal = row, IsInYear = row == goal.Used }));
             }
         }
 
-        var question = study.Goals[0].Own.Search.Trials.Question;
+        var question = study.Question!;
         var columns = Named("version and class");
         columns.Add(new ReportColumn("value", question.Setting.Key, IsNumber: false), row => ReportCell.Of(row.Goal?.Answer ?? ""));
         foreach (var measure in GoalRow.MeasuresOf([.. study.Goals.SelectMany(goal => goal.Rows)]))
@@ -91,11 +134,26 @@ internal static class FleetTables
             columns.Add(measure.Key, $"{measure.Heading} there", row => ReportCell.Of(row.Goal?.TextOf(measure) ?? ""));
         }
 
-        columns.Add("wal", "WAL", row => ReportCell.Of(row.IsInYear ? NumberText.RoughBytes(row.Year.WalBytes) : ""));
+        if (!question.IsAboutFact)
+        {
+            columns.Add("wal", WalHeading, row => ReportCell.Of(row.IsInYear ? NumberText.RoughBytes(row.Year.WalBytes) : ""));
+        }
+
         return Of("goal", "The values that meet the goal", columns, rows);
     }
 
-    private static ReportCell Count(double count) => ReportCell.Of(FleetText.Count(count));
+    private static string TimeOrNever(double timeS) => double.IsFinite(timeS) ? NumberText.RoughDuration(timeS) : NumberText.Never;
+
+    private static ReportCell Count(Measured count) => ReportCell.Of(FleetText.Count(count));
+
+    private static bool RecoversAllYear(FleetYear year) => year.Sum(Measure.MeanRecovering) / year.Volumes > Units.Year;
+
+    private static string MeanWhole(NodeResult nodes) => nodes.NeverWholeShare is > 0 and < 1
+        ? $"{NumberText.Never} in {NumberText.RarePercent(nodes.NeverWholeShare)}"
+        : FleetText.TimeOrNever(nodes.MeanS);
+
+    private static string RollingTime(FleetPart part) =>
+        part.RollingNodes == 0 ? "" : FleetText.TimeOrNever(RollingText.TimeS(part)) + (RollingText.OverrunsYear(part) ? _mark : "");
 
     private static TableColumns<Row> Named(string heading) => new()
     {
@@ -103,7 +161,7 @@ internal static class FleetTables
     };
 
     private static ReportTable Of(string name, string caption, TableColumns<Row> columns, IEnumerable<Row> rows) =>
-        columns.Of(name, caption, rows, row => row.Year.Version.Name) with { IsOfPageOnly = true };
+        columns.Of(name, caption, rows, row => row.IsHeading ? null : row.Year.Version.Name) with { IsOfPageOnly = true };
 
     private static IEnumerable<Row> RowsOf(FleetStudy study, bool hasAllClasses)
     {
@@ -123,5 +181,8 @@ internal static class FleetTables
         public GoalRow? Goal { get; init; }
 
         public bool IsInYear { get; init; } = true;
+
+        /// <summary>Whether it only names the rows below it.</summary>
+        public bool IsHeading { get; init; }
     }
 }

@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Measures;
-using WalSweep.Questions.Goals;
+using WalSweep.Analysis.Statistics;
+using WalSweep.Questions.Nodes;
 
 namespace WalSweep.Questions.Fleet;
 
@@ -17,46 +18,85 @@ internal static class FleetText
         _ => NumberText.TwoDigits(count).ToString("0.###############", CultureInfo.InvariantCulture),
     };
 
+    /// <summary>The same, or a bound if too few cases were found.</summary>
+    public static string Count(Measured count) => ValueOrBound(count, Count);
+
+    /// <summary>A harm of which no case was found is "none". A year without a column for it has no bound either.</summary>
+    public static string CountOfHarm(Measured count) => count.Value == 0 ? Count(0) : Count(count);
+
+    public static string TimeOrNever(Measured timeS) =>
+        double.IsFinite(timeS.Value) ? TimeOrBytes(timeS, NumberText.RoughDuration) : NumberText.Never;
+
+    /// <summary>A dash if it has no value, and a bound if it is not precise.</summary>
+    public static string TimeOrBytes(Measured amount, Func<double, string> text) =>
+        double.IsNaN(amount.Value) ? "–" : amount.Value == 0 ? text(0) : ValueOrBound(amount, text);
+
+    /// <summary>The answer in a sentence or two. A rolling incident leads it.</summary>
+    public static string Headline(FleetStudy study) => RollingText.Of(study)?.Headline ?? OnRebuilds(study);
+
     /// <summary>The rebuilds of each version, or of the main version with each value. Worse harms follow, so that none hides.</summary>
-    public static string Headline(FleetStudy study)
+    public static string OnRebuilds(FleetStudy study)
     {
         var years = Featured(study);
-        var isCompared = years[0].Condition.Length > 0;
+        var isCompared = years[0].Condition.Length > 0 && !study.HasGoal;
         string Later(FleetYear year) =>
             isCompared ? $"{Count(year.Rebuilds)} with {year.Condition}" : $"{year.Name}\u00a0{Count(year.Rebuilds)}";
-        var volumes = Count(years[0].Rebuilds) switch { "none" => "no volumes", "1" => "1 volume", var many => $"{many} volumes" };
-        var first = $"{years[0].Version.Label} would rebuild {volumes} a year{(isCompared ? $" with {years[0].Condition}" : "")}";
-        List<string> clauses = [first, .. years.Skip(1).Select(Later)];
-        var rebuilds = clauses.Count == 1 ? first : $"{string.Join(", ", clauses[..^1])}, and {clauses[^1]}";
-        var lost = Harm("Writes are lost", years, year => year.Sum(Measure.Lost));
-        return string.Join(' ', [$"{rebuilds}.", .. lost, .. Harm(_stranded, years, year => year.Sum(Measure.NotRecovered))]);
+        var volumes = Count(years[0].Rebuilds) switch { "1" => "1 volume", var many => $"{many} volumes" };
+        var first = isCompared
+            ? $"{years[0].Version.Label} would rebuild {volumes} a year with {years[0].Condition}"
+            : $"{years[0].Name} would rebuild {volumes} a year";
+        var lost = Harm("Writes are lost", years, year => year.Yearly(Measure.Lost));
+        var stranded = Harm(_stranded, years, year => year.Yearly(Measure.NotRecovered));
+        return string.Join(' ', [$"{Joined([first, .. years.Skip(1).Select(Later)])}.", .. lost, .. stranded]);
+    }
+
+    /// <summary>What follows the headline, a sentence or two each.</summary>
+    public static List<string> Opening(FleetStudy study) =>
+        RollingText.Of(study) is { } rolling ? [.. rolling.Details, OnRebuilds(study), .. BesideRebuilds(study)] : BesideRebuilds(study);
+
+    /// <summary>Clauses with a comma before the last, because each can have an "and" of its own.</summary>
+    public static string Joined(List<string> clauses) =>
+        clauses.Count <= 1 ? string.Concat(clauses) : $"{string.Join(", ", clauses[..^1])}, and {clauses[^1]}";
+
+    /// <summary>The year whose rebuilds the answer explains: that of V1.5, or else the first.</summary>
+    public static FleetYear Explained(FleetStudy study)
+    {
+        var years = Featured(study);
+        return years.Find(one => one.Version == ProtocolVersion.V15) ?? years[0];
     }
 
     /// <summary>Where most of the rebuilds come from, what a shared link would cost, and what the year does not cover.</summary>
-    public static List<string> Opening(FleetStudy study)
+    public static List<string> BesideRebuilds(FleetStudy study)
     {
         var years = Featured(study);
-        var year = years.Find(one => one.Version == ProtocolVersion.V15) ?? years[0];
+        static Measured Stranded(FleetYear year) => new(year.StrandedOnSharedLink, Interval.At(year.StrandedOnSharedLink));
         return
         [
             .. CostOfFewest(years),
             .. study.AsConfigured is { } before ? [BeforeGoal(before)] : Array.Empty<string>(),
-            .. Cause(year, Measure.MeanRebuilds, "the rebuilds follow", namesClass: false),
-            .. Harm("If writes share the copy's link, a replica never recovers a further", study.Years, one => one.StrandedOnSharedLink),
+            .. CauseOfRebuilds(Explained(study)),
+            .. Harm("If writes share the copy's link, a replica never recovers a further", study.Years, Stranded),
             .. study.Fleet.LeftOut.Count == 0 ? Array.Empty<string>() : [$"Not included: {Few(study.Fleet.LeftOut)}."],
         ];
     }
 
-    /// <summary>The incident and role that have most of a sum. Empty if there is only one, or if the sum is 0 or has no value.</summary>
-    public static string[] Cause(FleetYear year, Measure measure, string what, bool namesClass)
+    public static string[] CauseOfRebuilds(FleetYear year) => Cause(year, Measure.MeanRebuilds, "the rebuilds follow", namesClass: false);
+
+    /// <summary>The incident and role that have most of a sum. Null if there is only one, or if the sum is 0 or has no value.</summary>
+    public static FleetYear? LargestCause(FleetYear year, Measure measure, bool namesClass)
     {
         var causes = year.By(one => (namesClass ? one.Class.Name : "", one.Incident.Name, one.Role)).ToList();
-        if (causes.Count == 1 || !(year.Sum(measure) is > 0 and < double.PositiveInfinity))
+        return causes.Count > 1 && year.Sum(measure) is > 0 and < double.PositiveInfinity ? causes.MaxBy(one => one.Sum(measure)) : null;
+    }
+
+    /// <summary>A sentence on the <see cref="LargestCause"/>, if there is one.</summary>
+    public static string[] Cause(FleetYear year, Measure measure, string what, bool namesClass)
+    {
+        if (LargestCause(year, measure, namesClass) is not { } largest)
         {
             return [];
         }
 
-        var largest = causes.MaxBy(cause => cause.Sum(measure))!;
         var (volumes, incident, role, _, _) = largest.Parts[0].Experiment;
         var (share, where) = (NumberText.Percent(largest.Sum(measure) / year.Sum(measure)), namesClass ? $" of {volumes.Name}" : "");
         return [$"Under {year.Name}, {share} of {what} \"{incident.Name}\" on {NodeOf(role)}{where}."];
@@ -64,39 +104,56 @@ internal static class FleetText
 
     public static string NodeOf(FleetRole role) => role == FleetRole.Primary ? "the primary" : "a replica";
 
-    public static string GoalTitle(FleetStudy study)
-    {
-        var goals = study.Goals[0].Own.Search.Trials.Question.Goals;
-        var asked = string.Join(", and ", goals.Select(goal => goal.Describe("incident")));
-        return $"{(goals.Count == 1 ? "Goal" : "Goals")} for each class: {asked}.";
-    }
+    public static string GoalTitle(FleetStudy study) =>
+        study.Question!.Statement(study.Question.IsOfAllClasses ? " for the fleet" : " for each class", noun: "incident");
 
     /// <summary>Whether the main version meets the goal, and with how much WAL.</summary>
     public static string GoalAnswer(FleetStudy study)
     {
+        if (study.GoalsOfAll.Find(goal => goal.Row.Version.Equals(study.Main)) is { } ofAll)
+        {
+            var isOfClasses = ofAll.Row.Edge.Length > 0 && study.Question!.Setting.Section == ParameterSection.Parameters;
+            return isOfClasses && study.Fleet.Classes.Count > 1 ? $"{ofAll.Sentence} Every class then has that value." : ofAll.Sentence;
+        }
+
         var own = study.Goals.FindAll(goal => goal.Version.Equals(study.Main));
-        var missed = own.Where(goal => !goal.Own.IsMet && goal.WithDevice is null).Select(goal => goal.Class.Name).ToList();
+        var missed = own.Where(goal => !goal.IsMet).Select(goal => goal.Class.Name).ToList();
         if (missed.Count > 0)
         {
             return $"No {own[0].Own.Search.Setting.Key} is enough for {Few(missed)} under {study.Main.Label}.";
         }
 
-        var wal = NumberText.RoughBytes(study.Years.Find(year => year.Version.Equals(study.Main))!.WalBytes);
+        if (study.Question!.IsAboutFact)
+        {
+            return $"Each limit of {study.Question.Setting.Key} holds while the other classes stay as they are.";
+        }
+
+        var year = study.Years.Find(one => one.Version.Equals(study.Main))!;
+        if (study.MissedTogether(year) is [_, ..] crowded)
+        {
+            return $"Under {study.Main.Label}, the goal is missed for {Few(crowded)} once all classes have their values.";
+        }
+
+        var wal = NumberText.RoughBytes(year.WalBytes);
         var cramped = own.Where(goal => goal.WithDevice is not null).Select(goal => goal.Class.Name).ToList();
         return cramped.Count == 0
-            ? $"{study.Main.Label} meets it with {wal} of WAL in all."
-            : $"{study.Main.Label} needs a larger WAL device for {Few(cramped)}. Then it takes {wal} of WAL in all.";
+            ? $"{study.Main.Label} meets it with {wal} of WAL on a node."
+            : $"{study.Main.Label} needs a larger WAL device for {Few(cramped)}. Then it takes {wal} of WAL on a node.";
     }
 
     /// <summary>A note that only some classes get starts with their names.</summary>
     public static List<string> GoalNotes(FleetStudy study)
     {
-        static IEnumerable<string> NotesOf(IEnumerable<ClassGoal> goals)
+        if (study.GoalsOfAll.Count > 0)
         {
-            var trials = goals.First().Own.Search.Trials;
-            var rows = goals.SelectMany(goal => goal.WithDevice is { } row ? [row] : goal.Rows);
-            return new GoalAnswer(trials.Sweep, trials.Question, Scenarios: 0, [.. rows]).NotesOnRows;
+            const string OnWorst = $"A node's time is that of the worst kind of incident. To choose, use {FleetSpec.OnlyOption}.";
+            var notes = NodeGoal.NotesOn(study.GoalsOfAll.Select(goal => goal.Row));
+            var takesWorst = study.Question!.HasGoalOfNode && study.Fleet.Incidents.Count > 1;
+            return takesWorst ? [.. notes, OnWorst] : notes;
         }
+
+        static List<string> NotesOf(IEnumerable<ClassGoal> goals) =>
+            NodeGoal.NotesOn(goals.SelectMany(goal => goal.WithDevice is { } row ? [row] : goal.Rows));
 
         var byText = from ofClass in study.Goals.GroupBy(goal => goal.Class.Name)
                      from note in NotesOf(ofClass)
@@ -104,7 +161,9 @@ internal static class FleetText
         return
         [
             .. byText.Select(same => same.Count() == study.Fleet.Classes.Count ? same.Key : $"{Few([.. same])}: {same.Key}"),
-            "The year uses the limit in each row that shows its WAL. If that row has none, the class keeps the config's value.",
+            study.Question!.IsAboutFact
+                ? "The year below has the config's own values."
+                : "The year below has the values of the rows that show a WAL. A class without a value keeps the config's.",
         ];
     }
 
@@ -125,13 +184,22 @@ internal static class FleetText
     }
 
     private static string BeforeGoal(FleetYear year) =>
-        $"As configured, {year.Name} would rebuild {Count(year.Rebuilds)}, with {NumberText.RoughBytes(year.WalBytes)} of WAL.";
+        $"As configured, {year.Name} would rebuild {Count(year.Rebuilds)}, with {NumberText.RoughBytes(year.WalBytes)} of WAL on a node.";
+
+    /// <summary>A bound is rounded up, by adding half a step of its second digit at most.</summary>
+    private static string ValueOrBound(Measured amount, Func<double, string> text)
+    {
+        const double RoundsUp = 1.05;
+        var high = amount.Interval.High;
+        return FleetYear.IsPrecise(amount) || !(high is > 0 and < double.PositiveInfinity) ? text(amount.Value)
+            : $"under\u00a0{text(NumberText.TwoDigits(high) >= high ? high : RoundsUp * high)}";
+    }
 
     /// <summary>A design in which writes wait for every replica has few rebuilds, so the headline alone would favour it.</summary>
     private static string[] CostOfFewest(List<FleetYear> years)
     {
         static double StallS(FleetYear year) => year.Sum(Measure.MeanStall) / year.Volumes;
-        var (fewest, steadiest) = (years.MinBy(year => year.Rebuilds)!, years.MinBy(StallS)!);
+        var (fewest, steadiest) = (years.MinBy(year => year.Rebuilds.Value)!, years.MinBy(StallS)!);
         var (longS, shortS) = (StallS(fewest), StallS(steadiest));
         return double.IsFinite(longS) && Margins.IsLonger(longS, shortS)
             ? [$"But under {fewest.Name}, a volume has no writes for {NumberText.Duration(longS)} a year, "
@@ -139,9 +207,9 @@ internal static class FleetText
             : [];
     }
 
-    private static string[] Harm(string fact, List<FleetYear> years, Func<FleetYear, double> countOf)
+    private static string[] Harm(string fact, List<FleetYear> years, Func<FleetYear, Measured> countOf)
     {
-        var byCount = years.Where(year => countOf(year) > 0).GroupBy(year => Count(countOf(year)), year => year.Name);
+        var byCount = years.Where(year => countOf(year).Value > 0).GroupBy(year => Count(countOf(year)), year => year.Name);
         var clauses = byCount.Select((same, index) => $"{same.Key} times{(index == 0 ? " a year" : "")} under {Few([.. same])}");
         return byCount.Any() ? [$"{fact} {string.Join(", and ", clauses)}."] : [];
     }

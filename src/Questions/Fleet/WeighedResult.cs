@@ -10,16 +10,20 @@ internal readonly record struct WeighedResult(ExperimentResult Result, double We
     private const int _p99PerMille = 990;
 
     /// <summary>
-    /// The result of one large experiment that has each part's scenarios in proportion to its weight. All parts must have the same size,
-    /// and a <see cref="ExperimentResult.Spread"/> of their recoveries. They share their draws, so their errors add up in full.
+    /// The result of one large experiment that has each part's scenarios in proportion to its weight. Each part must have a
+    /// <see cref="ExperimentResult.Spread"/> of its recoveries. They share their draws, so their errors add up in full.
     /// </summary>
     public static ExperimentResult Mix(IReadOnlyList<WeighedResult> parts, IReadOnlyList<Measure> measures)
     {
         var totalWeight = parts.Sum(part => part.Weight);
+        var size = parts.Max(part => part.Result.Scenarios);
+
+        // A smaller part's trials each stand for more.
+        double ShareOf(WeighedResult part) => part.Weight / totalWeight * ((double)size / part.Result.Scenarios);
         Total TotalOf(Measure measure)
         {
             // A part's weight for a measure is that of the trials that have a value.
-            var totals = parts.Select(part => (Total: part.Result.TotalOf(measure), Share: part.Weight / totalWeight))
+            var totals = parts.Select(part => (Total: part.Result.TotalOf(measure), Share: ShareOf(part)))
                 .Where(part => part.Total.Trials > 0).ToList();
             double Sum(Func<Total, double> of) => totals.Sum(part => part.Share * of(part.Total));
             double Mean(Func<Measured, double> of) => Sum(total => total.Trials * of(total.Estimate)) / Sum(total => total.Trials);
@@ -42,16 +46,21 @@ internal readonly record struct WeighedResult(ExperimentResult Result, double We
             return new(Scaled(total => total.Trials), Scaled(total => total.Count), estimate);
         }
 
-        var scenarios = (int)Math.Min(int.MaxValue, parts.Sum(part => (long)part.Result.Scenarios));
+        var scenarios = (int)Math.Min(int.MaxValue, (long)size * parts.Count);
         return new(scenarios, [.. measures.Select(measure => measure.Key)], [.. measures.Select(TotalOf)]) { IsWeighed = true };
     }
 
-    /// <summary>Its interval is that of a single part's size, which a mix of such parts cannot exceed.</summary>
+    /// <summary>Its interval is that of the smallest part's size, which a mix of such parts cannot exceed.</summary>
     private static Measured P99Of(IReadOnlyList<WeighedResult> parts, double totalWeight)
     {
-        var size = parts[0].Result.Scenarios;
-        var ascending = parts.SelectMany(part => part.Result.Spread!, (part, slot) => (slot.Value, Weight: slot.Count * part.Weight))
-            .OrderBy(slot => slot.Value).ToList();
+        var size = parts.Min(part => part.Result.Scenarios);
+        IEnumerable<(double Value, double Weight)> SlotsOf(WeighedResult part)
+        {
+            var weightOfTrial = part.Weight * ((double)size / part.Result.Spread!.Sum(slot => slot.Count));
+            return part.Result.Spread!.Select(slot => (slot.Value, slot.Count * weightOfTrial));
+        }
+
+        var ascending = parts.SelectMany(SlotsOf).OrderBy(slot => slot.Value).ToList();
         double ValueAt(double rank)
         {
             var left = rank * totalWeight;

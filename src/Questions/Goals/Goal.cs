@@ -16,24 +16,30 @@ internal sealed partial record Goal(Measure Measure, double Limit, bool AllowsEq
 
     /// <summary>Each group measures one harm. A rebuild matters only because it takes time.</summary>
     private static readonly Measure[][] _alike =
-        [[Measure.NoRebuild, Measure.RecoveryP99, Measure.MeanRecovery], [Measure.WriteStall, Measure.MeanStall, Measure.LongestStall]];
+    [
+        [Measure.NoRebuild, Measure.RecoveryP99, Measure.MeanRecovery, .. Measure.OfNodes],
+        [Measure.WriteStall, Measure.MeanStall, Measure.LongestStall],
+    ];
 
     /// <summary>The share of the scenarios that may miss the limit. It is 0 for a peak or a mean, and if none may.</summary>
     public double AllowedShare => Measure.Statistic == Statistic.P99 ? 0.01 : Measure.IsShare ? HarmOf(Limit) : 0;
 
     /// <summary>Whether stranding a replica could meet it. The others count that replica as rebuilt, or as infinitely slow.</summary>
     public bool IgnoresStranding => Measure != Measure.NoRebuild && Measure != Measure.NotRecovered
-        && Measure != Measure.RecoveryP99 && Measure != Measure.MeanRecovery;
+        && Measure != Measure.RecoveryP99 && Measure != Measure.MeanRecovery && !IsOfNode;
+
+    /// <summary>Whether it limits a time of a whole node, and not one of a volume.</summary>
+    public bool IsOfNode => Measure.OfNodes.Contains(Measure);
 
     /// <summary>The limit with all its digits.</summary>
     public string LimitText => Measure.IsShare ? NumberText.ExactPercent(Limit) : SpecText.AsWritten(Limit, KindOf(Measure.Unit));
 
     /// <exception cref="ConfigException">The text is no goal.</exception>
-    public static Goal Parse(string text)
+    public static Goal Parse(string text, bool hasNodes = false)
     {
         var parts = Syntax().Match(text).Groups;
         var (sign, amount) = (parts["sign"].Value, parts["amount"].Value);
-        var measure = MeasureNamed(parts["key"].Value);
+        var measure = MeasureNamed(parts["key"].Value, hasNodes ? [.. Measure.Named, .. Measure.OfNodes] : Measure.Named);
         var example = $"\"{measure.Key}{(measure.IsMoreBetter ? ">90%" : ExampleLimit(measure.Unit))}\"";
         if (sign.Length == 0)
         {
@@ -111,12 +117,12 @@ internal sealed partial record Goal(Measure Measure, double Limit, bool AllowsEq
 
     private static UnitKind KindOf(AxisUnit unit) => unit == AxisUnit.Seconds ? UnitKind.Duration : UnitKind.Size;
 
-    private static Measure MeasureNamed(string typed)
+    private static Measure MeasureNamed(string typed, IReadOnlyList<Measure> known)
     {
         var name = typed.ToLowerInvariant().Replace(' ', '_');
-        var keys = Measure.Named.Select(one => one.Key).ToList();
+        var keys = known.Select(one => one.Key).ToList();
         var guess = NearestKey.Find(name, keys) is { } meant ? $". Did you mean {meant}?" : "";
-        return Measure.Named.FirstOrDefault(measure => measure.IsNamed(name))
+        return known.FirstOrDefault(measure => measure.IsNamed(name))
             ?? throw Refusal($"expected one of {string.Join(", ", keys)}, found {QuotedText.Of(typed)}{guess}");
     }
 

@@ -9,7 +9,7 @@ namespace WalSweep.Questions.Goals;
 /// <summary>The result of <c>--goal</c>: for each version, the values of a key that meet the goals.</summary>
 internal sealed record GoalAnswer(SweepConfig Sweep, GoalQuestion Question, int Scenarios, List<GoalRow> Rows) : IComparison
 {
-    public string Title => $"{(Question.Goals.Count == 1 ? "Goal" : "Goals")}: {string.Join(", and ", Question.Goals)}.";
+    public string Title => Question.Statement(whose: "", noun: "scenario");
 
     public string Origin => $"These are the first {NumberText.Counted(Scenarios, "scenario")}. As many fresh ones confirm each value.";
 

@@ -58,6 +58,14 @@ internal sealed record GoalQuestion : ComparisonQuestion
 
     public ParameterDefinition Setting => Keys[0].Parameter!;
 
+    public bool HasGoalOfNode => Goals.Exists(goal => goal.IsOfNode);
+
+    /// <summary>
+    /// Whether one value must serve all classes of a fleet, because the key or a goal concerns whole nodes. A fact about volumes, such as
+    /// their writes, is always asked of each class.
+    /// </summary>
+    public bool IsOfAllClasses => NodeParameters.All.Contains(Setting) || (HasGoalOfNode && !_facts.Contains(Setting));
+
     /// <summary>The smallest share that a goal allows, other than 0. It is 1 if there is none.</summary>
     public double RarestShare => Goals.Select(goal => goal.AllowedShare).Where(share => share > 0).Append(1).Min();
 
@@ -68,7 +76,7 @@ internal sealed record GoalQuestion : ComparisonQuestion
     /// <exception cref="ConfigException">A goal or a key is invalid.</exception>
     public static ComparisonQuestion? Read(SweepConfig sweep, IReadOnlyList<string> compared, IReadOnlyList<string> goalTexts)
     {
-        List<Goal> goals = [.. goalTexts.Select(Goal.Parse)];
+        List<Goal> goals = [.. goalTexts.Select(text => Goal.Parse(text, sweep.Specs.IsOfNode))];
         var question = ComparisonReader.Read(sweep, compared, isSearch: goals.Count > 0);
         if (goals.Count == 0)
         {
@@ -96,6 +104,10 @@ internal sealed record GoalQuestion : ComparisonQuestion
         var search = new GoalQuestion(question!, goals) { TypedRates = sweep.Specs.TypedRates };
         return search.WhyTooRare(sweep) is { } tooRare ? throw Goal.Refusal(tooRare) : search;
     }
+
+    /// <summary>Such as "Goal for each class: no rebuild in every incident." <paramref name="noun"/> is what a share counts.</summary>
+    public string Statement(string whose, string noun) =>
+        $"{(Goals.Count == 1 ? "Goal" : "Goals")}{whose}: {string.Join(", and ", Goals.Select(goal => goal.Describe(noun)))}.";
 
     /// <summary>How many scenarios confirm an edge: those of a comparison, or more for a small config or a rare share.</summary>
     public int SizeFor(SweepConfig sweep, long swept) =>

@@ -45,6 +45,9 @@ internal sealed record GoalRow(GoalRowKind Kind, GoalSearch Search, params List<
     /// <summary>Whether it has trials of the key that no other row has.</summary>
     public bool HasCurve => SearchesKey && Kind != GoalRowKind.IgnoringHarm;
 
+    /// <summary>The value that stands for its answer, which is its first edge. Empty if any value will do, or none.</summary>
+    public Change[] Edge => IsMet && SearchesKey ? [.. Search.Edges.Take(1)] : [];
+
     /// <summary>What sets it apart from its version's own row.</summary>
     public string Condition => Kind switch
     {
@@ -82,7 +85,9 @@ internal sealed record GoalRow(GoalRowKind Kind, GoalSearch Search, params List<
         GoalSearch SearchIn(SweepConfig config) => new(trialsOf(config), question.Setting, question.Conditions);
         var meeting = SearchIn(sweep).Run();
         var own = Offer(GoalRowKind.Version, meeting);
-        var mayShareLink = own.IsMet && sweep.Specs.StreamsOnOwnLink(own.Version);
+
+        // A node's link carries the writes in any case.
+        var mayShareLink = own.IsMet && sweep.Specs.StreamsOnOwnLink(own.Version) && !NodeParameters.HasLink(sweep.Specs);
         GoalRow?[] rows =
         [
             own,

@@ -68,6 +68,9 @@ internal sealed class GoalTrials
 
     public GoalQuestion Question { get; }
 
+    /// <summary>A further condition for the values that are searched, besides that the sweep can run with them.</summary>
+    public Predicate<SettingChange>? Allows { get; init; }
+
     public CancellationToken Stop => _lab.Stop;
 
     /// <summary>Each value that was tried, on its largest sample. They ascend.</summary>
@@ -92,7 +95,8 @@ internal sealed class GoalTrials
     public ComparedRow RowOf(SettingChange? value, int sample) =>
         _rows.GetOrAdd((value?.Text ?? "", sample), _ => new(() => Simulate(value is null ? [] : [value], sample))).Value;
 
-    public SettingSearch SearchOf(ParameterDefinition setting) => new(Sweep, Version, setting, typed: Question.TypedRates);
+    public SettingSearch SearchOf(ParameterDefinition setting) =>
+        new(Sweep, Version, setting, typed: Question.TypedRates, allows: Allows);
 
     /// <summary>Whether all conditions hold up to the trusted sample. The cheap tests of all come before the costly ones.</summary>
     public bool Meets(SettingChange? value, List<ICondition> conditions, int trusted) =>

@@ -14,24 +14,36 @@ internal static class ServerAssumptions
     public static IEnumerable<string> Lines(ServerStudy study)
     {
         var (specs, server) = (study.Config.Specs, study.Config.Server!);
-
-        // A list of volumes replaces sizes and write rates, and has its own note.
-        var inForce = _deciding.Where(parameter => server.Volumes[0][parameter] == specs[parameter]).ToList();
-        var defaults = inForce.FindAll(parameter => specs[parameter] == parameter.Default);
-        var links = string.Join(" or ", server.BandwidthsBytesPerS.Select(link => Units.Format(link, UnitKind.ByteRate)));
+        var bandwidths = study.Results.Select(result => result.Choice.BandwidthBytesPerS).Distinct().ToList();
+        var links = string.Join(" or ", bandwidths.Select(rate => Units.Format(rate, UnitKind.ByteRate)));
         var onlySchedule = study.Results.DistinctBy(result => result.Name).ToList() is [var only] ? $", recovering {only.Name}" : "";
-        var given = inForce.Count > defaults.Count ? $"; {Listed(specs, inForce.Except(defaults))}" : "";
-        yield return $"Assumed: {NumberText.Counted(study.VolumeCount, "volume")} on a link of {links}{onlySchedule}{given}."
-            + LostDisk(study.Config);
-        if (defaults.Count > 0)
+        var link = links == Units.None ? "without a limit" : $"of {links}";
+        var node = $"{NumberText.Counted(study.VolumeCount, "volume")} on a link {link}{onlySchedule}";
+        if (study.Setup.Fleet is { } fleet)
         {
-            yield return $"Defaults that the config does not set: {Listed(specs, defaults)}. "
-                + $"To change one: --set {defaults[0].Path}=VALUE";
+            var outage = Listed(specs, [WeatherParameters.Outage]);
+            yield return $"Assumed: a node after \"{fleet.Incidents[0].Name}\", with about {node}; {outage}.{LostDisk(study.Config)} "
+                + $"For another incident, use {FleetSpec.OnlyOption}.";
+            yield break;
+        }
+
+        // A list of volumes replaces sizes and write rates, and has its own note. A compared key has its values in the table.
+        var compared = study.Results[0].Choice.Values;
+        var inForce = _deciding.Where(key => server.Volumes[0][key] == specs[key] && !compared.Any(value => value.Sets(key))).ToList();
+        var defaults = inForce.FindAll(parameter => specs[parameter] == parameter.Default);
+        ParameterDefinition[] rates = [VolumeParameters.CatchupRate, RecoveryParameters.RebuildRate];
+        var ofLink = bandwidths.TrueForAll(double.IsFinite) ? defaults.Intersect(rates).ToList() : [];
+        var given = inForce.Count > defaults.Count ? $"; {Listed(specs, inForce.Except(defaults))}" : "";
+        var unlimited = ofLink.Count > 0 ? $" Only the link limits {DisplayText.Listed(ofLink.Select(rate => rate.Key))}." : "";
+        yield return $"Assumed: {node}{given}.{LostDisk(study.Config)}{unlimited}";
+        if (defaults.Except(ofLink).ToList() is [var first, ..] others)
+        {
+            yield return $"Defaults that the config does not set: {Listed(specs, others)}. To change one: --set {first.Path}=VALUE";
         }
     }
 
     /// <summary>A sentence with a leading space if the server can lose its disk; otherwise empty.</summary>
-    public static string LostDisk(SweepConfig config) => config.Specs.Support(WeatherParameters.DiskLossProbability) switch
+    public static string LostDisk(SweepConfig config) => config.Specs.Support(WeatherParameters.OutageDiskLossProbability) switch
     {
         (_, 0) => "",
         (1, _) => " The server comes back empty.",

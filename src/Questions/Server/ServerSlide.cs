@@ -44,10 +44,10 @@ internal static class ServerSlide
         };
         return
         [
-            new($"{NumberText.DurationOrNever(result.MedianS)}, {ServerText.Volumes(result.Copied)} copied", style),
+            new($"{NumberText.DurationOrNever(result.MedianS)}, {ServerText.Volumes(result.Nodes.Copied)} copied", style),
             CellLine.Bar(result.MedianS / longestS, fill),
-            new($"degraded for {NumberText.Duration(result.DegradedS)}", TextStyle.Note),
-            new(result.BlockedS > 0 ? $"writes held back {NumberText.Duration(result.BlockedS)}" : "", TextStyle.Note),
+            new($"degraded for {NumberText.Duration(result.Nodes.DegradedS)}", TextStyle.Note),
+            new(result.Nodes.BlockedS > 0 ? $"writes held back {NumberText.Duration(result.Nodes.BlockedS)}" : "", TextStyle.Note),
         ];
     }
 }

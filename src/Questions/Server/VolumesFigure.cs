@@ -1,11 +1,15 @@
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Maps;
+using WalSweep.Questions.Nodes;
 
 namespace WalSweep.Questions.Server;
 
 /// <summary>One scenario with a bar for each volume, under the slowest schedule and under the best.</summary>
 internal static class VolumesFigure
 {
+    /// <summary>More rows would be thinner than a pixel, so evenly spaced volumes stand for all.</summary>
+    private const int _mostRows = 640;
+
     private static readonly (Activity Activity, string Name, string Style)[] _activities =
     [
         (Activity.Waiting, "waiting", TimelineTheme.StyleOf(ReplicaState.Lagging)),
@@ -16,15 +20,16 @@ internal static class VolumesFigure
     internal static Figure Of(ServerStudy study)
     {
         var best = ServerStudy.BestOf(study.MainGroup);
-        var number = Array.FindIndex(best.Outcomes, outcome => outcome.WholeS == best.MedianS);
+        var number = Array.FindIndex(best.Nodes.Outcomes, outcome => outcome.WholeS == best.MedianS);
         var shown = new[] { ServerStudy.WorstOf(study.MainGroup), best }.DistinctBy(result => result.Name)
             .Select(result => (Result: result, Trial: study.Replay(result, number))).ToList();
-        var backS = shown[0].Trial.Scenario.Back.TimeS;
-        var lastS = shown.SelectMany(one => one.Trial.Volumes).SelectMany(volume => volume.Steps!).Select(step => step.AtS - backS)
-            .Append(1).Max();
+        var backS = shown[0].Trial.Scenario.BackS;
+        var lastS = shown.SelectMany(one => one.Trial.Volumes).SelectMany(ChangesOf).Select(step => step.AtS - backS).Append(1).Max();
+        var rows = Math.Clamp(shown[0].Trial.Volumes.Length, 1, _mostRows);
         var time = new Axis("time", "time since the server came back", AxisUnit.Seconds, AxisScale.Linear, 0, 1.03 * lastS, 1);
-        var volumes = ChartAxis.OfRows(study.VolumeCount) with { Title = "volumes, in the order of their turns" };
-        var rowPx = Math.Clamp(5.0 * study.VolumeCount, 160, 640) / study.VolumeCount;
+        var which = rows < shown[0].Trial.Volumes.Length ? $"{NumberText.Count(rows)} of the volumes" : "volumes";
+        var volumes = ChartAxis.OfRows(rows) with { Title = $"{which}, in the order of their turns" };
+        var rowPx = Math.Clamp(5.0 * rows, 160, 640) / rows;
         var charts = shown.ConvertAll(one => new BarPicture(
             new(new(time), volumes) { Heading = Heading(one.Result, number) }, rowPx, [.. BarsOf(one.Trial.Volumes, backS)]));
         var picture = new PictureRow(charts, new(_activities.Select(one => LegendItem.OfArea(one.Name, one.Style))));
@@ -35,21 +40,30 @@ internal static class VolumesFigure
         };
     }
 
-    private static string Heading(ServerResult result, int number) => double.IsFinite(result.Outcomes[number].WholeS)
-        ? $"{result.Name}: whole after {NumberText.Duration(result.Outcomes[number].WholeS)}"
+    private static string Heading(ServerResult result, int number) => double.IsFinite(result.Nodes.Outcomes[number].WholeS)
+        ? $"{result.Name}: whole after {NumberText.Duration(result.Nodes.Outcomes[number].WholeS)}"
         : $"{result.Name}: never whole";
 
-    private static IEnumerable<Bar> BarsOf(Volume[] volumes, double backS)
+    /// <summary>The steps at which a volume begins another activity.</summary>
+    private static IEnumerable<VolumeStep> ChangesOf(VolumeTrial volume)
     {
-        foreach (var (row, volume) in volumes.OrderBy(one => one.TurnS).ThenBy(one => one.WholeS).Index())
+        var steps = volume.Steps!;
+        Activity Before(int at) => at == 0 ? Activity.Waiting : steps[at - 1].Use.Activity;
+        return steps.Where((step, at) => step.AtS <= volume.HorizonS && step.Use.Activity != Before(at));
+    }
+
+    private static IEnumerable<Bar> BarsOf(VolumeTrial[] volumes, double backS)
+    {
+        var inOrder = volumes.OrderBy(one => one.TurnS).ThenBy(one => one.WholeS).ToList();
+        var rows = Math.Min(inOrder.Count, _mostRows);
+        for (var row = 0; row < rows; row++)
         {
-            VolumeStep[] steps = [new(backS, Activity.Waiting, 0), .. volume.Steps!];
-            var changes = steps.Where((step, at) => at == 0 || step.Activity != steps[at - 1].Activity).ToList();
+            List<VolumeStep> changes = [new(backS, default), .. ChangesOf(inOrder[(int)((row + 1L) * inOrder.Count / rows) - 1])];
 
             // Draw waiting first, so that it does not cover a catch-up of a few milliseconds.
             foreach (var (activity, _, style) in _activities)
             {
-                foreach (var (at, step) in changes.Index().Where(change => change.Item.Activity == activity))
+                foreach (var (at, step) in changes.Index().Where(change => change.Item.Use.Activity == activity))
                 {
                     yield return new(row, step.AtS - backS, at + 1 < changes.Count ? changes[at + 1].AtS - backS : double.MaxValue, style);
                 }

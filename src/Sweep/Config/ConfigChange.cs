@@ -45,8 +45,10 @@ internal sealed record ConfigChange(string Origin, string Path, string Value)
 
     /// <summary>
     /// Applies overrides; the last one for a path wins. Renames the changed sweep, so that it gets its own results folder.
+    /// <paramref name="appliedLater"/> go only into that name.
     /// </summary>
-    internal static void Apply(IEnumerable<ConfigChange> changes, LocatedValue root, ErrorList errors)
+    internal static void Apply(
+        IEnumerable<ConfigChange> changes, LocatedValue root, ErrorList errors, params IEnumerable<ConfigChange> appliedLater)
     {
         ConfigChange[] last =
             [.. changes.GroupBy(change => change.Path).Select(same => same.Last()).OrderBy(change => change.Path, StringComparer.Ordinal)];
@@ -72,7 +74,7 @@ internal sealed record ConfigChange(string Origin, string Path, string Value)
         {
             var settings = last.Where(change => change.Path.Split('.')[0] is not (ConfigKeys.Count or ConfigKeys.Map)
                 && !_texts.Contains(change.Path));
-            Put(root, ConfigKeys.Name, new(JsonKind.Text, name.Place, NameOf(name.Text, settings)));
+            Put(root, ConfigKeys.Name, new(JsonKind.Text, name.Place, NameOf(name.Text, settings.Concat(appliedLater))));
         }
     }
 
@@ -190,7 +192,7 @@ internal sealed record ConfigChange(string Origin, string Path, string Value)
     {
         // In its section, a misspelt key gets a suggestion.
         var key = path.Split('.')[0];
-        string[] known = [.. ConfigKeys.All, .. ParameterSpace.All.Select(one => one.Key)];
+        string[] known = [.. ConfigKeys.All, .. ParameterSpace.All.Concat(NodeParameters.All).Select(one => one.Key)];
         var meant = known.Contains(key) ? key : NearestKey.Find(key, known) ?? key;
         return ParameterSpace.Find(meant) is { } parameter ? $"{parameter.SectionKey}.{path}" : path;
     }

@@ -26,6 +26,9 @@ public sealed class ConfigReader
         IsLock = Path.GetFileName(root.Place.File) == ConfigLock.FileName || isOfReport;
     }
 
+    /// <summary>What a fleet or a server does to the specs, before anything else uses them.</summary>
+    private Func<SpaceSpecs, ErrorList, SpaceSpecs>? Adjust { get; init; }
+
     /// <summary>Whether a sweep wrote the file. Then a key that it lacks has the default of the releases that lacked it.</summary>
     private bool IsLock { get; }
 
@@ -46,9 +49,18 @@ public sealed class ConfigReader
 
     /// <summary>Reads a config with a "server" block, which the other methods reject.</summary>
     /// <exception cref="ConfigException">The file is unreadable or invalid.</exception>
-    internal static SweepConfig LoadServer(string path, IReadOnlyList<ConfigChange> changes, Func<string, string>? commandWith = null) =>
-        Parse(LocatedJson.ReadFile(path), path, Path.GetDirectoryName(Path.GetFullPath(path))!, changes, [], isRecord: false,
-            serverCommandWith: commandWith ?? (setting => $"--set {setting}"));
+    internal static SweepConfig LoadServer(string path, IReadOnlyList<ConfigChange> changes, Func<string, string>? commandWith = null)
+    {
+        var root = LocatedJson.Read(LocatedJson.ReadFile(path), path);
+        var folder = Path.GetDirectoryName(Path.GetFullPath(path))!;
+
+        // The block can list several values for each setting, so each of its results sets its own.
+        SpaceSpecs OnNode(SpaceSpecs specs, ErrorList errors) => NodeReader.PutOnNode(
+            specs, specs.TypedRates, root.Find(ServerSpec.Key), setting => NodeReader.ReadSetting(errors, setting, given: null));
+        var reader = new ConfigReader(root, folder, own: [], isRecord: false) { Adjust = OnNode };
+        ServerReader.Apply(changes, root, reader._errors);
+        return reader.ReadChanged(changes, folder, commandWith ?? (setting => $"--set {setting}"));
+    }
 
     /// <summary>Reads the config of stored results, which may include other programs' protocols.</summary>
     /// <exception cref="ConfigException">The file is unreadable or invalid.</exception>
@@ -70,19 +82,20 @@ public sealed class ConfigReader
 
     /// <summary>Reads a config that was put together from the parts of a file, and already has its overrides.</summary>
     /// <exception cref="ConfigException">The config is invalid.</exception>
-    internal static SweepConfig Read(LocatedValue root, string folder, IReadOnlyList<ConfigChange> applied) =>
-        new ConfigReader(root, folder, own: [], isRecord: false).ReadChanged(applied, folder, serverCommandWith: null);
+    internal static SweepConfig Read(
+        LocatedValue root, string folder, IReadOnlyList<ConfigChange> applied, Func<SpaceSpecs, ErrorList, SpaceSpecs> adjust) =>
+        new ConfigReader(root, folder, own: [], isRecord: false) { Adjust = adjust }.ReadChanged(applied, folder, serverCommandWith: null);
 
     private static SweepConfig Load(string path, IReadOnlyList<ConfigChange> changes, IReadOnlyList<ProtocolVersion> own, bool isRecord) =>
         Parse(LocatedJson.ReadFile(path), path, Path.GetDirectoryName(Path.GetFullPath(path))!, changes, own, isRecord);
 
     private static SweepConfig Parse(
         ReadOnlySpan<byte> text, string file, string folder, IReadOnlyList<ConfigChange> changes, IReadOnlyList<ProtocolVersion> own,
-        bool isRecord, Func<string, string>? serverCommandWith = null)
+        bool isRecord)
     {
         var reader = new ConfigReader(LocatedJson.Read(text, file), folder, own, isRecord);
         ConfigChange.Apply(changes, reader._root, reader._errors);
-        return reader.ReadChanged(changes, folder, serverCommandWith);
+        return reader.ReadChanged(changes, folder, serverCommandWith: null);
     }
 
     private SweepConfig ReadChanged(IReadOnlyList<ConfigChange> changes, string folder, Func<string, string>? serverCommandWith)
@@ -118,16 +131,14 @@ public sealed class ConfigReader
         var name = ReadName();
         var title = _errors.ReadText(_root, ConfigKeys.Title);
         _errors.ReadText(_root, ConfigKeys.Schema);
-        var specs = ReadSpecs();
+        var given = ReadSpecs();
+        var specs = Adjust?.Invoke(given, _errors) ?? given;
         var listed = _protocols.Read(_root.Find(ConfigKeys.Protocols), new VariantReader(_errors, _parameters, specs));
         var protocols = listed == ProtocolVersion.Generations ? listed : ProtocolList.InOrder(listed);
         if (_errors.IsEmpty)
         {
             _errors.Warnings.AddRange(TimeLimitWarning.Find(_root, specs, listed).Distinct());
-
-            // A server has a weather of its own, in which a disk is lost without primary_losses.
-            var idleWeather = _root.Find(ServerSpec.Key) is null ? FaultSwitches.Warnings(specs) : [];
-            _errors.Warnings.AddRange(idleWeather.Select(_parameters.Locate));
+            _errors.Warnings.AddRange(FaultSwitches.Warnings(specs).Select(_parameters.Locate));
         }
 
         return new SweepConfig

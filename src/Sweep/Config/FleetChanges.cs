@@ -7,7 +7,8 @@ namespace WalSweep.Sweep.Config;
 /// </summary>
 internal static class FleetChanges
 {
-    public static void Apply(IReadOnlyList<ConfigChange> changes, LocatedValue root, ErrorList errors)
+    /// <returns>The overrides that multiply a value. They can only be applied once that is read.</returns>
+    public static List<FleetScaling> Apply(IReadOnlyList<ConfigChange> changes, LocatedValue root, ErrorList errors)
     {
         Dictionary<string, Owner> owners = [];
         foreach (var kind in FleetReader.Kinds)
@@ -19,24 +20,30 @@ internal static class FleetChanges
             }
         }
 
-        var shortened = changes.Select(change => Shortened(change, owners)).ToList();
+        foreach (var owner in owners.Values.Select(owner => owner.Block).Prepend(root))
+        {
+            NodeReader.UseOneDeadDisk(owner, errors);
+        }
+
+        var all = changes.Select(change => Shortened(NodeReader.WithOneDeadDisk(change), owners)).ToList();
+        all.ForEach(change => RequireKnownOwner(change, owners, errors));
+        var shortened = all.FindAll(change => FleetScaling.Of(change) is null);
+        var scalings = all.Select(FleetScaling.Of).OfType<FleetScaling>().Select(scaling => scaling.Beside(shortened)).ToList();
         foreach (var change in shortened)
         {
-            var keys = change.Path.Split('.');
-            if (keys.Length > 1 && owners.Count > 0 && !owners.ContainsKey(keys[0]) && !ConfigKeys.All.Contains(keys[0]))
-            {
-                var hint = NearestKey.Hint(keys[0], owners.Keys);
-                errors.Add(new TextPlace(change.Origin), "", $"no class or incident is called {QuotedText.Of(keys[0])}{hint}");
-            }
-
             foreach (var owner in owners.Values)
             {
-                RemoveOwnValue(owner, keys);
+                RemoveOwnValue(owner, change.Path.Split('.'));
             }
         }
 
         // The short paths give the results folder a short name. Their values land at the top level, and move from there.
-        ConfigChange.Apply(shortened, root, errors);
+        ConfigChange.Apply(shortened, root, errors, scalings.Select(scaling => scaling.Change));
+        foreach (var member in root.Members.Where(member => FleetReader.NodeKeys.Contains(member.Key)).ToList())
+        {
+            MoveToBlock(member, root);
+        }
+
         foreach (var name in shortened.Select(change => change.Path.Split('.')[0]).Distinct().Where(owners.ContainsKey))
         {
             if (root.Find(name) is { Kind: JsonKind.Object } given)
@@ -46,6 +53,25 @@ internal static class FleetChanges
                 MoveTo(owners[name], given);
             }
         }
+
+        return scalings;
+    }
+
+    private static void RequireKnownOwner(ConfigChange change, Dictionary<string, Owner> owners, ErrorList errors)
+    {
+        var keys = change.Path.Split('.');
+        if (keys.Length > 1 && owners.Count > 0 && !owners.ContainsKey(keys[0]) && !ConfigKeys.All.Contains(keys[0]))
+        {
+            var hint = NearestKey.Hint(keys[0], owners.Keys);
+            errors.Add(new TextPlace(change.Origin), "", $"no class or incident is called {QuotedText.Of(keys[0])}{hint}");
+        }
+    }
+
+    private static void MoveToBlock(LocatedMember member, LocatedValue root)
+    {
+        member.Value.Path = member.Key;
+        root.Remove(member.Key);
+        root.Find(FleetSpec.Key)?.Borrow(member);
     }
 
     /// <summary>Gives a path to a class or incident the form NAME.KEY. The command line may have taken that name for a parameter.</summary>

@@ -15,7 +15,11 @@ internal enum FleetRole
 internal sealed record VolumeClass(string Name, long Volumes, SweepConfig Config);
 
 /// <summary>Something that hits each node <paramref name="PerYear"/> times a year. It has a spec for every key of the weather.</summary>
-internal sealed record Incident(string Name, double PerYear, Dictionary<ParameterDefinition, ParameterSpec> Weather);
+internal sealed record Incident(string Name, double PerYear, Dictionary<ParameterDefinition, ParameterSpec> Weather)
+{
+    /// <summary>Whether it takes one node at a time, and waits until that node is whole.</summary>
+    public bool IsRolling { get; init; }
+}
 
 /// <summary>One incident on one role of one class, as a sweep. The whole class has it <paramref name="PerYear"/> times a year.</summary>
 internal sealed record FleetExperiment(VolumeClass Class, Incident Incident, FleetRole Role, SweepConfig Config, double PerYear);
@@ -24,7 +28,7 @@ internal sealed record FleetExperiment(VolumeClass Class, Incident Incident, Fle
 internal sealed record FleetSpec(List<VolumeClass> Classes, List<Incident> Incidents)
 {
     public const string Key = "fleet", ClassesKey = "classes", IncidentsKey = "incidents", VolumesKey = "volumes", PerYearKey = "per_year";
-    public const string OnlyOption = "--only";
+    public const string RollingKey = "rolling", OnlyOption = "--only";
     public const int LeastScenarios = 4_096, MostScenarios = 100_000_000, MostPairs = 1_000;
     public const int MostVolumes = 1_000_000_000;
     public const double LeastPerYear = 1e-6, MostPerYear = 1e6;
@@ -37,6 +41,14 @@ internal sealed record FleetSpec(List<VolumeClass> Classes, List<Incident> Incid
     private static readonly ParameterDefinition[] _constants = [VolumeParameters.Replicas, CorrelatedProbability, .. PrimaryOutage.Chances];
 
     public static IReadOnlyList<string> RoleNames { get; } = [.. Enum.GetValues<FleetRole>().Select(role => Spelling.Of(role))];
+
+    /// <summary>The classes on the nodes. Those that <see cref="Only"/> has left out still use the links.</summary>
+    public List<VolumeClass> AllClasses { get; } = Classes;
+
+    public VolumeOrder Order { get; init; }
+
+    /// <summary>The config's <c>count</c>; null if it has none.</summary>
+    public long? GivenCount { get; init; }
 
     public List<FleetRole> Roles { get; private init; } = [.. Enum.GetValues<FleetRole>()];
 
@@ -54,7 +66,7 @@ internal sealed record FleetSpec(List<VolumeClass> Classes, List<Incident> Incid
     /// <summary>Why a fleet cannot have this value; null if it can.</summary>
     public static string? WhyNot(ParameterDefinition key, ParameterSpec spec) => key switch
     {
-        _ when key == DiskLossProbability => $"in a fleet, the node with the outage loses its disk: use {OutageDiskLossProbability.Key}",
+        _ when key == DiskLossProbability => $"to compare it, write {OutageDiskLossProbability.Key}",
         _ when KeysOfLoss.Contains(key) =>
             $"an incident hits the primary like any other node, so give only its {Outage.Key} and {RestartProbability.Key}",
         _ when key == Outages && spec is not ConstantSpec { Value: 1 } => $"an incident is one outage; {PerYearKey} says how often",
@@ -84,25 +96,39 @@ internal sealed record FleetSpec(List<VolumeClass> Classes, List<Incident> Incid
         return narrowed with { LeftOut = [.. Names.Except(narrowed.Names)] };
     }
 
-    /// <summary>A class's experiments, with a config in place of its own. The values also overrule an incident's weather.</summary>
+    /// <summary>A class's config when an incident hits one of its replicas. The values also overrule the incident's weather.</summary>
+    public static SweepConfig OnReplica(SweepConfig config, Incident incident, IEnumerable<Change> values)
+    {
+        var changed = Change.SetAll(config.With(config.Specs.With(incident.Weather), config.Durability), values);
+        return changed.With(NodeParameters.WithRatesOfLink(changed.Specs), changed.Durability);
+    }
+
+    /// <summary>A class's experiments, with a config in place of its own.</summary>
     /// <exception cref="ConfigException">An incident cannot run with these values.</exception>
     public List<FleetExperiment> ExperimentsOf(VolumeClass volumes, SweepConfig config, IReadOnlyList<Change> values)
     {
         List<FleetExperiment> experiments = [];
         foreach (var incident in Incidents)
         {
-            var onReplica = Change.SetAll(config.With(config.Specs.With(incident.Weather), config.Durability), values);
+            var onReplica = OnReplica(config, incident, values);
+            RequireValid(onReplica, incident, volumes, values);
             foreach (var role in Roles)
             {
                 var isPrimary = role == FleetRole.Primary;
                 var sweep = isPrimary ? onReplica.With(PrimaryOutage.Of(onReplica.Specs), onReplica.Durability) : onReplica;
                 var perYear = volumes.Volumes * incident.PerYear * (isPrimary ? 1 : CasesAmongReplicas(onReplica.Specs));
-                RequireValid(sweep, $"{incident.Name} on {volumes.Name}", values);
                 experiments.Add(new(volumes, incident, role, sweep, perYear));
             }
         }
 
         return experiments;
+    }
+
+    /// <summary>Why the fleet cannot run, at the option that gave the values, or else at its block.</summary>
+    public static ConfigException Refusal(string what, IReadOnlyList<Change> values, string reason)
+    {
+        var condition = values.Count > 0 ? $" with {Change.Describe(values)}" : "";
+        return new([new(new(values.Count > 0 ? CompareTerm.Option : Key), "", $"cannot run {what}{condition}. {reason}")]);
     }
 
     /// <summary>The cases that it takes to hit each replica once. One that takes all replicas down counts for each of them.</summary>
@@ -113,17 +139,28 @@ internal sealed record FleetSpec(List<VolumeClass> Classes, List<Incident> Incid
         return replicas / hitInOneCase;
     }
 
-    private static void RequireValid(SweepConfig sweep, string name, IReadOnlyList<Change> values)
+    private static void RequireValid(SweepConfig sweep, Incident incident, VolumeClass volumes, IReadOnlyList<Change> values)
     {
-        // Only one replica loses its disk, so the weight of a case that hits all would be wrong.
-        var hitsAll = sweep.Specs.Support(CorrelatedProbability).Max > 0 && sweep.Specs.Support(OutageDiskLossProbability).Max > 0;
         var breaches = sweep.Protocols.Select(sweep.Specs.For).Distinct().SelectMany(specs => SpaceRules.Check(specs));
-        var ofDisks = new RuleBreach("a disk dies on one node at a time, so give it an incident of its own", CorrelatedProbability);
-        if ((hitsAll ? ofDisks : breaches.FirstOrDefault()) is { } breach)
+        if ((WhyNotCorrelated(sweep.Specs, incident) ?? breaches.FirstOrDefault()) is { } breach)
         {
-            var condition = values.Count > 0 ? $" with {Change.Describe(values)}" : "";
-            var message = $"cannot run {name}{condition}. {breach.Concerned[0].Key}: {breach.Message}";
-            throw new ConfigException([new(new(values.Count > 0 ? CompareTerm.Option : Key), "", message)]);
+            throw Refusal($"{incident.Name} on {volumes.Name}", values, $"{breach.Concerned[0].Key}: {breach.Message}");
         }
+    }
+
+    private static RuleBreach? WhyNotCorrelated(SpaceSpecs specs, Incident incident)
+    {
+        if (specs.Support(CorrelatedProbability).Max == 0)
+        {
+            return null;
+        }
+
+        // Only one replica loses its disk, so the weight of a case that hits all would be wrong.
+        if (specs.Support(OutageDiskLossProbability).Max > 0)
+        {
+            return new("a disk dies on one node at a time, so give it an incident of its own", CorrelatedProbability);
+        }
+
+        return incident.IsRolling ? new("a rolling incident takes one node at a time", CorrelatedProbability) : null;
     }
 }

@@ -41,7 +41,7 @@ internal sealed class VolumeFileReader(LocatedValue value, ErrorList errors, Spa
         {
             // A path from the command line is relative to the current folder.
             var path = _file.Place.LineNumber == 0 ? _file.Text : PathText.Resolve(folder, _file.Text);
-            var verdict = FileReader.ReadVolumes(path, given, new(_entryBytes, ServerSpec.MostVolumes, EntryRateOf), AnswerOf);
+            var verdict = FileReader.ReadVolumes(path, given, new(_entryBytes, NodeParameters.MostVolumes, EntryRateOf), AnswerOf);
             if (!verdict.IsDecided)
             {
                 var (problem, offers, _) = verdict.Question;

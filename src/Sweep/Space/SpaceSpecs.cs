@@ -3,7 +3,7 @@ namespace WalSweep.Sweep.Space;
 /// <summary>One <see cref="ParameterSpec"/> for each parameter of a sweep. Immutable.</summary>
 public sealed class SpaceSpecs
 {
-    private readonly ParameterSpec[] _bySlot = new ParameterSpec[ParameterSpace.Slots];
+    private readonly ParameterSpec[] _bySlot = new ParameterSpec[ParameterSpace.Slots + NodeParameters.Slots];
 
     /// <summary>Parameters that are not given get their defaults.</summary>
     public SpaceSpecs(IReadOnlyDictionary<ParameterDefinition, ParameterSpec> given)
@@ -25,6 +25,9 @@ public sealed class SpaceSpecs
 
     /// <summary>For each rate, a value in the unit that the user typed. Locks and changed copies do not keep that.</summary>
     internal IReadOnlyDictionary<ParameterDefinition, string>? TypedRates { get; init; }
+
+    /// <summary>Whether it also has the <see cref="NodeParameters"/>, as the specs of a fleet or a server do.</summary>
+    internal bool IsOfNode => _bySlot[NodeParameters.Bandwidth.Purpose] is not null;
 
     /// <summary>The spec of one parameter.</summary>
     public ParameterSpec this[ParameterDefinition definition] => _bySlot[definition.Purpose];
@@ -73,6 +76,13 @@ public sealed class SpaceSpecs
 
     internal SpaceSpecs With(ParameterDefinition parameter, ParameterSpec spec) =>
         With(new Dictionary<ParameterDefinition, ParameterSpec> { [parameter] = spec });
+
+    /// <summary>A copy that has the <see cref="NodeParameters"/>, and these <see cref="TypedRates"/>.</summary>
+    internal SpaceSpecs OnNode(Func<ParameterDefinition, double> valueOf, IReadOnlyDictionary<ParameterDefinition, string> typedRates)
+    {
+        var settings = NodeParameters.All.ToDictionary(setting => setting, ParameterSpec (setting) => new ConstantSpec(valueOf(setting)));
+        return new(this, settings) { TypedRates = typedRates };
+    }
 
     /// <summary>The specs of one version: these, unless it is a variant.</summary>
     internal SpaceSpecs For(ProtocolVersion version) => version is Variant variant ? With(variant.Settings) : this;

@@ -17,6 +17,7 @@ public sealed class FingerprintTests
 
         // The same whenever a trial pauses, or set again when it goes on.
         "DirtyNodes", "VolumeDirty", "CommitDirty", "HasJustRefused", "NextFault", "NextFaultS", "PauseS", "IsPaused", "AwaitsFault",
+        "HoldsCopies",
 
         // They follow from the parameters and the version.
         "Mix", "AlwaysKept", "ClientsPerS", "KeepEntries", "CapacityEntries", "UncommittedEntries", "ReservationEntries", "PromisedCopies",

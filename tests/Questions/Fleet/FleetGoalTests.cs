@@ -24,7 +24,7 @@ public sealed class FleetGoalTests
         string[] only = ["db", "log", "reboot", "rack"];
         var study = FleetRun.Of(Shipped(only), "retention_bytes", "no_rebuild>=98%");
         Assert.False(study.IsMet);
-        MessageAssert.Fits("V2 needs a larger WAL device for db and log. Then it takes … in all.", FleetText.GoalAnswer(study));
+        MessageAssert.Fits("V2 needs a larger WAL device for db and log. Then it takes … of WAL on a node.", FleetText.GoalAnswer(study));
         foreach (var (goal, inYear) in study.Goals.Zip(study.Years.Single().ByClass))
         {
             var (retention, device) = (goal.Values[0], goal.Values[1]);
@@ -43,8 +43,8 @@ public sealed class FleetGoalTests
     public void A_goal_that_is_easier_than_the_config_shows_that_the_config_rebuilds_less()
     {
         var study = FleetRun.Of(Shipped(["vm", "deploy", "replica"]), "retention_bytes", "no_rebuild>=50%");
-        Assert.InRange(study.AsConfigured!.Rebuilds, 0, study.Years.Single().Rebuilds / 10);
-        MessageAssert.Has("As configured, V2 would rebuild …, with … of WAL.", FleetText.Opening(study)[0]);
+        Assert.InRange(study.AsConfigured!.Rebuilds.Value, 0, study.Years.Single().Rebuilds.Value / 10);
+        MessageAssert.Has("As configured, V2 would rebuild …, with … of WAL on a node.", FleetText.BesideRebuilds(study)[0]);
     }
 
     [Fact]
@@ -58,11 +58,11 @@ public sealed class FleetGoalTests
     [Fact]
     public void A_rate_that_works_only_on_a_link_of_its_own_gets_a_row_for_a_shared_one_and_a_warning()
     {
-        var study = FleetRun.Of(Shipped(["db", "rack", "replica"]), "rebuild_rate", "recovery_p99<12h");
+        var study = FleetRun.Of(Shipped(["db", "rack", "replica"], "bandwidth=none"), "rebuild_rate", "recovery_p99<12h");
         var (own, shared) = (study.Goals[0].Own, study.Goals[0].Rows.Single(row => row.Condition == "on a shared link"));
         Assert.InRange(own.Search.Edges[0].Number, 10e6, 20e6);
         Assert.InRange(shared.Search.Edges[0].Number, 80e6, 110e6);
-        MessageAssert.Has("If writes share the copy's link, a replica never recovers a further …", FleetText.Opening(study)[1]);
+        MessageAssert.Has("If writes share the copy's link, a replica never recovers a further …", FleetText.BesideRebuilds(study)[1]);
     }
 
     [Fact]

@@ -10,7 +10,7 @@ namespace WalSweep.Tests.Questions.Fleet;
 public sealed class FleetVerbTests : IDisposable
 {
     private const string _config = """
-        { "name": "x", "protocols": ["v2"], "parameters": { "catchup_rate": "100MB/s" }, "fleet": {
+        { "name": "x", "protocols": ["v2"], "parameters": { "catchup_rate": "100MB/s" }, "fleet": { "nodes": 5, "bandwidth": "none",
           "classes": {
             "db": { "volumes": 4, "parameters": { "write_rate": "10MB/s", "retention_bytes": "1GiB" } },
             "latency": { "volumes": 6, "durability": "sync_all", "parameters": { "entry_bytes": "1KiB", "retention_bytes": "2GiB" } } },
@@ -66,7 +66,9 @@ public sealed class FleetVerbTests : IDisposable
     [InlineData("\"per_year\": 2", "\"per_year\": -2", "x.json:6:29: fleet.incidents.outage.per_year: expected a number from")]
     [InlineData("\"weather\": {", "\"weather\": { \"outages\": 2,", "x.json:6:56: …an incident is one outage")]
     [InlineData("\"weather\": {", "\"weather\": { \"primary_losses\": 1,", "x.json:6:63: …hits the primary like any other node")]
-    [InlineData("\"weather\": {", "\"weather\": { \"disk_loss_probability\": 1,", "use outage_disk_loss_probability")]
+    [InlineData("\"weather\": {", "\"weather\": { \"disk_loss_probability\": 2,", "x.json:6:70: …disk_loss_probability: ")]
+    [InlineData("\"per_year\": 2", "\"per_year\": 2, \"rolling\": 1", "fleet.incidents.outage.rolling: expected true or false")]
+    [InlineData("\"none\"", "\"fast\"", "fleet.bandwidth: expected")]
     [InlineData("{ \"outage\": { \"uniform\": [\"1min\", \"3min\"] } }", "{}", "x.json:6:5: …its length is missing")]
     [InlineData("\"incidents\"", "\"incident\"", "x.json:5:3: fleet: unknown key \"incident\"; did you mean \"incidents\"?")]
     [InlineData("\"100MB/s\"", "\"fast\"", "x.json:1:69: parameters.catchup_rate: expected")]
@@ -86,6 +88,14 @@ public sealed class FleetVerbTests : IDisposable
     [InlineData("an incident is one outage", "--compare", "outages", "--goal", "no_rebuild>9%")]
     [InlineData("give it an incident of its own", "--set", "correlated_probability=1", "--set", "outage_disk_loss_probability=1")]
     [InlineData("give the key alone, and use --only", "--compare", "db.retention_bytes=1GiB,2GiB")]
+    [InlineData("rolling_time needs an incident", "--compare", "bandwidth", "--goal", "rolling_time<1h")]
+    [InlineData("with bandwidth 1MB/s. Clients write", "--compare", "bandwidth=1MB/s,1GB/s")]
+    [InlineData("nodes: expected a whole number", "--compare", "nodes=2.5,5")]
+    [InlineData("can be multiplied", "--set", "horizon=x2")]
+    [InlineData("only the link limits it", "--set", "bandwidth=1GB/s", "--set", "rebuild_rate=x2")]
+    [InlineData("Give the size itself", "--set", "entry_bytes=x2")]
+    [InlineData("change it with --set", "--compare", "order=arrival,catchups_first")]
+    [InlineData("a class has no outage", "--set", "db.outage=x2")]
     [InlineData("Use walsweep check", "--compare", "retention_bytes", "--goal", "lost_writes=0")]
     public void A_wrong_option_is_refused(string message, params string[] options) =>
         MessageAssert.Has(message, Fleet(ExitCode.Usage, _config, options).Errors);

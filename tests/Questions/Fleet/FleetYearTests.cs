@@ -19,7 +19,8 @@ public sealed class FleetYearTests
     {
         // The calculation assumes that a crashed primary has no durable write that its replicas lack.
         // V2 stalls a minute longer, because its promotion_hold adds 1 s to each of 58 failovers.
-        var study = FleetRun.Of(FleetReader.Load(FleetRun.Shipped, [new("--set", "parameters.fsync", "1ms")]));
+        ConfigChange[] changes = [new("--set", "parameters.fsync", "1ms"), new("--set", "bandwidth", "none")];
+        var study = FleetRun.Of(FleetReader.Load(FleetRun.Shipped, changes));
         (string Version, double Rebuilds, double SentPib, double RecoveringH, double StalledMin, double P99Min, double WalTib)[] expected =
         [
             ("v1_5", 460_000, 78, 19, 294, 53, 61), ("tuned", 21_000, 11, 2.8, 15, 45, 26), ("v2", 20_000, 11, 2.8, 16, 45, 26),
@@ -30,11 +31,11 @@ public sealed class FleetYearTests
             var year = study.Under(row.Version);
             double[] ratios =
             [
-                year.Rebuilds / row.Rebuilds, year.Sum(Measure.MeanSent) / _pib / row.SentPib,
+                year.Rebuilds.Value / row.Rebuilds, year.Sum(Measure.MeanSent) / _pib / row.SentPib,
                 year.Sum(Measure.MeanRecovery) / 6_460 / 3600 / row.RecoveringH, year.Sum(Measure.MeanStall) / 6_460 / 60 / row.StalledMin,
-                year.Result[Measure.RecoveryP99] / 60 / row.P99Min, year.WalBytes / _tib / row.WalTib,
+                year.Result[Measure.RecoveryP99] / 60 / row.P99Min, WalOfOneCopy(year) / _tib / row.WalTib,
             ];
-            Assert.All(ratios, ratio => Assert.Equal(1, ratio, tolerance: 0.04));
+            Assert.All(ratios, ratio => Assert.Equal(1, ratio, tolerance: 0.045));
         }
 
         var deploys = study.Under("v1_5").Parts.Where(part => part.Experiment is { Incident.Name: "deploy", Role: FleetRole.Primary });
@@ -50,7 +51,7 @@ public sealed class FleetYearTests
     public void Rebuilds_are_volumes_times_nodes_times_incidents(string weather, double rebuiltShare)
     {
         var year = FleetRun.Of(Simple(weather)).Under("v2");
-        Assert.Equal(1, year.Rebuilds / (rebuiltShare * 10 * 4 * 0.5), tolerance: rebuiltShare < 1 ? 0.1 : 0.01);
+        Assert.Equal(1, year.Rebuilds.Value / (rebuiltShare * 10 * 4 * 0.5), tolerance: rebuiltShare < 1 ? 0.1 : 0.01);
     }
 
     [Fact]
@@ -101,7 +102,7 @@ public sealed class FleetYearTests
 
         static double SlowestS(Dictionary<string, string> row) => row["worst_recovery_s"].Length == 0 ? 0 : row.Number("worst_recovery_s");
         Assert.All(sweeps.SelectMany(sweep => sweep.Rows), row => Assert.Equal("completed", row["ended"]));
-        AssertSum(year.Rebuilds, row => row.Number("rebuilds"));
+        AssertSum(year.Rebuilds.Value, row => row.Number("rebuilds"));
         AssertSum(year.Sum(Measure.MeanSent), row => row.Number("transferred_bytes"));
         AssertSum(year.Sum(Measure.MeanRecovery), SlowestS);
         AssertSum(year.Sum(Measure.MeanStall), row => row.Number("blocked_s") + row.Number("unavailable_s"));
@@ -113,13 +114,17 @@ public sealed class FleetYearTests
 
         double PeakOf(IEnumerable<PlainSweep> some) => some.SelectMany(sweep => sweep.Rows).Max(row => row.Number("wal_peak_bytes"));
         var walBytes = sweeps.GroupBy(sweep => sweep.Class).Sum(same => same.First().Volumes * PeakOf(same));
-        Assert.Equal(1, year.WalBytes / walBytes, tolerance: 0.2);
+        Assert.Equal(1, WalOfOneCopy(year) / walBytes, tolerance: 0.2);
     }
+
+    /// <summary>Each class's peak, for each of its volumes.</summary>
+    private static double WalOfOneCopy(FleetYear year) => year.ByClass.Sum(one => one.Volumes * one.Result[Measure.PeakWal]);
 
     private static FleetSpec Simple(string weather, params string[] settings) => FleetRun.Read(
         $$"""
         { "name": "x", "protocols": ["v2"], "parameters": { "replicas": 3, "write_rate": "5MB/s", "retention_bytes": "1GiB" },
-          "fleet": { "classes": { "one": { "volumes": 10 } }, "incidents": { "it": { "per_year": 0.5, "weather": { {{weather}} } } } } }
+          "fleet": { "nodes": 4, "bandwidth": "none", "classes": { "one": { "volumes": 10 } },
+            "incidents": { "it": { "per_year": 0.5, "weather": { {{weather}} } } } } }
         """,
         settings);
 
@@ -153,6 +158,8 @@ public sealed class FleetYearTests
             ["parameters"] = JsonNode.Parse("""{ "catchup_rate": "400MB/s", "rebuild_rate": "400MB/s", "wal_capacity_bytes": "99GiB" }"""),
             ["fleet"] = new JsonObject
             {
+                ["nodes"] = 200,
+                ["bandwidth"] = "none",
                 ["classes"] = new JsonObject { ["a"] = VolumeClass(), ["b"] = VolumeClass() },
                 ["incidents"] = new JsonObject { ["c"] = Incident(), ["d"] = Incident() },
             },

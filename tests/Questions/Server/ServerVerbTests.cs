@@ -1,4 +1,6 @@
+using WalSweep.Questions.Nodes;
 using WalSweep.Questions.Server;
+using WalSweep.Tests.Sweep.Rows;
 using WalSweep.Tests.Sweep.Running;
 
 namespace WalSweep.Tests.Questions.Server;
@@ -38,14 +40,15 @@ public sealed class ServerVerbTests
     [InlineData(10.4, 10, "V1.5 and V2 are about equally fast: the server is whole after 10 s to 10.4 s.")]
     [InlineData(10, 10, "V1.5 and V2 are about equally fast: the server is whole after 10 s.")]
     [InlineData(10, 10.4, "V1.5 and V2 are about equally fast: the server is whole after 10 s to 10.4 s.")]
-    [InlineData(10, 20, "With its best choice, V1.5 makes the server whole after 10 s. V2 needs 20 s.")]
-    [InlineData(10, double.PositiveInfinity, "With its best choice, V1.5 makes the server whole after 10 s. V2 usually never does.")]
+    [InlineData(10, 20, "V1.5 makes the server whole after 10 s. V2 needs 20 s.")]
+    [InlineData(10, double.PositiveInfinity, "V1.5 makes the server whole after 10 s. V2 usually never does.")]
     [InlineData(double.PositiveInfinity, double.PositiveInfinity, "V2: in most scenarios the server is never whole.")]
     public void The_slide_title_compares_the_fastest_version_with_V2(double v15S, double v2S, string expected)
     {
-        static ServerResult Result(ProtocolVersion version, double wholeS) =>
-            new(version, 1e9, new Schedule(default, 1), [default(ServerOutcome) with { WholeS = wholeS }]);
-        var study = new ServerStudy(Read(Clean), [Result(ProtocolVersion.V15, v15S), Result(ProtocolVersion.V2, v2S)]);
+        var setup = ServerSetup.Of(Read(Clean));
+        ServerResult Result(ProtocolVersion version, double wholeS) =>
+            new(version, setup.ChoicesWith([[]])[0], "all at once", new([default(NodeOutcome) with { WholeS = wholeS }]));
+        var study = new ServerStudy(setup, [Result(ProtocolVersion.V15, v15S), Result(ProtocolVersion.V2, v2S)]);
         Assert.Equal(expected, ServerText.Title(study).Replace('\u00a0', ' '));
     }
 
@@ -78,7 +81,8 @@ public sealed class ServerVerbTests
         var parts = TestCli.Run("server", "--count", "2").Output.Split("\n\n");
 
         Assert.Equal(["V1", "V1.5", "V2", "V2 recommended"], parts[0].Split('\n').Select(line => line.Split(':')[0]));
-        Assert.Matches(@"^Assumed: 80 volumes .*500MiB/s; outage 30s, volume_bytes 1GiB to 200GiB, .*rebuild_tail streamed\.\n", parts[1]);
+        Assert.Matches(
+            @"^Assumed: 80 volumes .*500MiB/s; outage 30s, volume_bytes 1GiB to 200GiB, .*rebuild_tail streamed\. Only", parts[1]);
         Assert.Contains("whole, median", parts[2], StringComparison.Ordinal);
     }
 
@@ -93,11 +97,10 @@ public sealed class ServerVerbTests
 
         var lines = TestCli.Run("server", folder["x.json"]).Output.Split("\n\n")[1].Split('\n');
 
-        Assert.Equal("Assumed: 2 volumes on a link of 1GB/s, recovering all at once; entry_bytes 4KiB.", lines[0]);
+        const string OfLink = "Only the link limits catchup_rate and rebuild_rate.";
+        Assert.Equal("Assumed: 2 volumes on a link of 1GB/s, recovering all at once; entry_bytes 4KiB. " + OfLink, lines[0]);
         Assert.Matches(
-            "^Defaults.*: outage 2s, write_rate 1k/s, retention_bytes 64MiB, "
-                + @"catchup_rate 5 × write_rate \(at least 5k/s\), rebuild_rate 200MiB/s, rebuild_tail auto, .*--set weather.outage=",
-            lines[1]);
+            "^Defaults.*: outage 2s, write_rate 1k/s, retention_bytes 64MiB, rebuild_tail auto, .*--set weather.outage=", lines[1]);
     }
 
     [Theory]
@@ -131,6 +134,49 @@ public sealed class ServerVerbTests
 
         Assert.Matches(isHeldUp ? @"whole after 4\d.min" : @"whole after [\d.]+.(s|min)\b(?<!\d\d.min)", output);
         Assert.Contains("outage around 6.9s", output, StringComparison.Ordinal);
+    }
+
+    /// <summary>45 × 40 GB take 2 h at 250 MB/s, and the control plane adds a little. A search tries values of two digits.</summary>
+    [Fact]
+    public void A_goal_finds_the_bandwidth_and_then_gives_the_answer_with_it()
+    {
+        using var folder = new TemporaryFolder();
+        File.WriteAllText(folder["x.json"], """
+            { "name": "x", "count": 2, "protocols": ["v2"], "server": { "volumes": 45, "bandwidth": "100MB/s", "at_once": 2 },
+              "parameters": { "volume_bytes": "40GB", "write_rate": "1/s" }, "weather": { "outage": "12min", "disk_loss_probability": 1 } }
+            """);
+        string Answer(int exitCode, string key, string goal) =>
+            TestCli.Expect(exitCode, "server", folder["x.json"], "--compare", key, "--goal", goal).Output.Replace('\u00a0', ' ');
+
+        MessageAssert.InOrder(Answer(ExitCode.Done, "bandwidth", "recovery_p99<2h"), "is at least 260 MB/s.", "whole after 1.9 h");
+        MessageAssert.Names(Answer(ExitCode.Unequal, "at_once", "whole_p99<2h"), "No value of at_once is enough under V2.");
+    }
+
+    [Fact]
+    public void Compared_values_get_rows_and_a_compared_link_replaces_the_configs()
+    {
+        var output = TestCli.Expect(
+            ExitCode.Done, "server", "--count", "4", "--protocols", "v2", "--set", "at_once=none", "--set", "order=arrival",
+            "--compare", "retention_bytes=64MiB,1GiB", "--compare", "bandwidth=1GB/s,2GB/s").Output;
+
+        Assert.Matches(@"V2 +1GB/s +retention_bytes 1GiB +arrival +all .* 0\.0 +0\.0\n", output);
+        Assert.Equal(4, output.Split('\n').Count(line => line.Contains("the server is whole after", StringComparison.Ordinal)));
+    }
+
+    /// <summary>Both commands simulate the same nodes.</summary>
+    [Fact]
+    public void A_fleets_config_gives_one_node_after_one_incident_with_the_times_of_the_fleet()
+    {
+        using var folder = new TemporaryFolder();
+        string[] options = ["my-fleet", "--protocols", "v2", "--only", "reboot", "--csv", folder["x.csv"], "--out", folder["out"]];
+        Dictionary<string, string> FirstRow() => StoredRows.OfCsv(File.ReadAllText(folder["x.csv"]))[0];
+        TestCli.Expect(ExitCode.Done, ["fleet", .. options]);
+        var ofFleet = FirstRow();
+
+        var output = TestCli.Expect(ExitCode.Done, ["server", .. options, "--count", ofFleet["nodes_simulated"]]).Output;
+
+        Assert.Equal(ofFleet["whole_p99_s"], FirstRow()["whole_p99_s"]);
+        MessageAssert.Names(output, "a node after \"reboot\", with about 194 volumes");
     }
 
     [Fact]
@@ -174,14 +220,22 @@ public sealed class ServerVerbTests
         var (_, output, errors) = TestCli.Run(call);
 
         Assert.Matches(@"v.csv: 2 volumes, 116.GiB and 70.3.MiB/s in all\. .* Line 4 is left out", errors);
-        Assert.Contains("warning: clients write", errors, StringComparison.Ordinal);
-        Assert.Matches(@"V2 at 125MB/s: the server is whole after 17.min.\nV2 at 250MB/s: the server is whole after 8\.4.min", output);
+
+        // The writes take 74 MB/s, and leave the rest for 125 GB.
+        Assert.Matches(@"V2 at 125MB/s: the server is whole after 41.min.\nV2 at 250MB/s: the server is whole after 12.min", output);
         Assert.NotEqual(ExitCode.Done, TestCli.Run([.. call, "--csv", folder["v.csv"]]).ExitCode);
         Assert.StartsWith("name,", File.ReadAllText(folder["v.csv"]), StringComparison.Ordinal);
     }
 
     [Theory]
-    [InlineData("server.volumes: expected a whole number from 1 to 2,000", "server", "server", "--set", "server.volumes=2001")]
+    [InlineData("server.volumes: expected a whole number from 1 to 100,000", "server", "server", "--set", "volumes=100001")]
+    [InlineData("times its link of 20MiB/s", "server", "server", "--set", "bandwidth=20MiB/s")]
+    [InlineData("one outage and no other faults", "server", "server", "--compare", "burst_probability=0,1")]
+    [InlineData("a factor works only with a fleet", "server", "server", "--set", "volumes=x2")]
+    [InlineData("only walsweep fleet compares multiples", "server", "my-fleet", "--compare", "write_rate=x1,x2")]
+    [InlineData("Use walsweep fleet", "server", "server", "--compare", "bandwidth", "--goal", "rolling_time<1h")]
+    [InlineData("expected one of deploy, reboot, rack", "server", "my-fleet", "--only", "db")]
+    [InlineData("only a fleet or a server has this key", "run", "regions", "--compare", "bandwidth=1GB/s,2GB/s")]
     [InlineData("expected arrival or catchups_first", "server", "server", "--set", "server.order=best")]
     [InlineData("server.at_once: expected a whole number", "server", "server", "--set", "server.at_once=0")]
     [InlineData("weather.burst_probability: a server has one outage", "server", "server", "--set", "weather.burst_probability=1")]
@@ -208,7 +262,8 @@ public sealed class ServerVerbTests
     [InlineData("[{\"size\": \"1500MB\", \"write_rate\": \"8192kB/s\"}, {\"size\": \"20GiB\", \"write_rate\": \"0/s\"}]")]
     public void A_volume_list_is_read_in_common_formats(string text)
     {
-        var volumes = ServerScenario.SourceOf(Read(text))(0).Volumes;
+        var node = new NodeSource(ServerSetup.Of(Read(text)).ClassesWith([]), ProtocolVersion.V2).Draw(0);
+        var volumes = node.Volumes.Select(volume => volume.Parameters);
 
         // The default catch-up rate is five times the write rate, and at least 5k/s. An idle volume has the least rate that there is.
         Assert.Equal(

@@ -5,7 +5,7 @@ internal static class VolumeExports
 {
     /// <summary>A volume without a write rate of its own has 1 MB/s.</summary>
     public const string Config = """
-        { "name": "list", "count": 1, "protocols": ["v2"], "server": { "volumes": 1, "bandwidth": "500MiB/s" },
+        { "name": "list", "count": 1, "protocols": ["v2"], "server": { "volumes": 1, "bandwidth": "none" },
           "parameters": { "write_rate": "1MB/s", "entry_bytes": "4KiB" }, "weather": { "outage": "1s" } }
         """;
 

@@ -5,7 +5,7 @@ using System.Text.Json.Nodes;
 namespace WalSweep.Tests.Sweep.Config;
 
 /// <summary>Writes the JSON Schema for configs, and the parts shared with scenario files.</summary>
-internal static class SchemaWriter
+internal static partial class SchemaWriter
 {
     private const string _bytes = "([kKMGTP]i?)?(B|bytes?|bits?)";
     private const string _period = @"/([0-9]+(\.[0-9]+)? ?)?(ms|s|sec|m|min|h|hour|d|day|w|week)";
@@ -67,42 +67,6 @@ internal static class SchemaWriter
         }, anyRequired: [ConfigKeys.Count, FleetSpec.Key]);
     }
 
-    private static JsonObject Fleet()
-    {
-        static JsonObject AsAtTopLevel(string key) => new() { ["$ref"] = $"#/properties/{key}" };
-        static JsonObject ByName(string meaning, JsonObject each) => new()
-        {
-            ["description"] = meaning,
-            ["type"] = "object",
-            ["minProperties"] = 1,
-            ["propertyNames"] = Pattern("^[a-z0-9][a-z0-9_-]{0,63}$"),
-            ["additionalProperties"] = each,
-        };
-        var volumes = new JsonObject
-        {
-            [FleetSpec.VolumesKey] = Whole("The number of volumes.", 1, FleetSpec.MostVolumes),
-            [ConfigKeys.Durability] = AsAtTopLevel(ConfigKeys.Durability),
-            [ConfigKeys.Parameters] = AsAtTopLevel(ConfigKeys.Parameters),
-        };
-        var incident = new JsonObject
-        {
-            [FleetSpec.PerYearKey] = new JsonObject
-            {
-                ["description"] = "How often each node has it in a year.",
-                ["type"] = "number",
-                ["minimum"] = FleetSpec.LeastPerYear,
-                ["maximum"] = FleetSpec.MostPerYear,
-            },
-            [ConfigKeys.Weather] = AsAtTopLevel(ConfigKeys.Weather),
-        };
-        var keys = new JsonObject
-        {
-            [FleetSpec.ClassesKey] = ByName("Volumes that are alike, by name.", Closed(volumes, FleetSpec.VolumesKey)),
-            [FleetSpec.IncidentsKey] = ByName("What takes a node down, by name.", Closed(incident, FleetSpec.PerYearKey)),
-        };
-        return Closed(keys, FleetSpec.ClassesKey, FleetSpec.IncidentsKey);
-    }
-
     private static JsonObject Map()
     {
         static JsonObject Axis() => OneOf([.. ParameterSpace.All.Where(OneCluster.CanBeAxis).Select(one => one.Key)]);
@@ -114,27 +78,6 @@ internal static class SchemaWriter
                 "Values in place of the sweep's middle ones. A distribution gives an axis its range.",
                 SharedParameters(ParameterSpace.All)),
         });
-    }
-
-    private static JsonObject Server()
-    {
-        static JsonObject Compared(string meaning, Func<JsonObject> value) =>
-            Described(meaning, AnyOf(value(), Form(SpecReader.Choice, List(value(), least: 1))));
-        var reading = Members(VolumeFileReader.Keys, key => key.Name, key => key.Words.Length > 0 ? OneOf(key.Words) : AnyText());
-        reading.Insert(0, ServerSpec.FileKey, AnyText());
-        reading[EmpiricalReader.Where] = Filters();
-        var file = Closed(reading, ServerSpec.FileKey);
-        var keys = new JsonObject
-        {
-            [ServerSpec.VolumesKey] = AnyOf(
-                Whole("The number of volumes.", 1, ServerSpec.MostVolumes), Text("A file that lists them."), file),
-            [ServerSpec.BandwidthKey] = Compared("The rate of the link.", () => Value(UnitKind.ByteRate)),
-            [ServerSpec.AtOnceKey] = Compared(
-                "How many volumes recover at once. Default none: no limit.",
-                () => AnyOf(Whole("The limit.", 1, ServerSpec.MostVolumes), OneOf([Units.None, "all"]))),
-            [ServerSpec.OrderKey] = Compared("Which volume is next. Default arrival.", () => OneOf(ServerReader.Orders)),
-        };
-        return Closed(keys, ServerSpec.VolumesKey, ServerSpec.BandwidthKey);
     }
 
     private static JsonObject Parameters(ParameterSection section) =>

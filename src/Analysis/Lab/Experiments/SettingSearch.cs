@@ -17,9 +17,10 @@ internal sealed class SettingSearch
     /// <summary>It takes the values with which the version can run in this sweep, up to <paramref name="most"/>.</summary>
     public SettingSearch(
         SweepConfig sweep, ProtocolVersion version, ParameterDefinition setting, double most = double.PositiveInfinity,
-        IReadOnlyDictionary<ParameterDefinition, string>? typed = null)
+        IReadOnlyDictionary<ParameterDefinition, string>? typed = null, Predicate<SettingChange>? allows = null)
     {
-        Values = ValueLadder.Of(setting, sweep.Specs, typed).FindAll(value => value.Number <= most && IsValid(sweep, version, value));
+        bool IsAllowed(SettingChange value) => value.Number <= most && IsValid(sweep, version, value) && allows?.Invoke(value) != false;
+        Values = ValueLadder.Of(setting, sweep.Specs, typed).FindAll(IsAllowed);
         for (var index = 0; index < Values.Count; index++)
         {
             var isEnd = index == 0 || index == Values.Count - 1 || double.IsInfinity(Values[index + 1].Number);

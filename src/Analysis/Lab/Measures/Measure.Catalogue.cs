@@ -64,6 +64,20 @@ internal sealed partial record Measure
     internal static readonly Measure MeanRebuilds =
         new("rebuilds_mean", "mean rebuilds", Statistic.Mean, Maps.AxisUnit.None, If(Recovers, Rebuilds, 1));
 
+    /// <summary>The time in which any replica recovers. It exceeds the slowest recovery if replicas fail one after the other.</summary>
+    internal static readonly Measure MeanRecovering =
+        Time("recovering_mean", "mean time recovering", SlowestS + Simulated(trial => trial.LaterRecoveriesS)) with
+        { VoidedBy = NotRecovered };
+
+    // A node is whole once all its volumes are in sync. No single trial has these times.
+    internal static readonly Measure
+        MeanWhole = new("whole_mean", "mean time until whole", Statistic.Mean, Maps.AxisUnit.Seconds, Value: null),
+        WholeP99 = new("whole_p99", "p99 time until whole", Statistic.P99, Maps.AxisUnit.Seconds, Value: null),
+        RollingTime = new("rolling_time", "time of a rolling incident", Statistic.Mean, Maps.AxisUnit.Seconds, Value: null);
+
+    /// <summary>The measures of a whole node. Each works in the <c>--goal</c> of <c>fleet</c> and <c>server</c>.</summary>
+    internal static IReadOnlyList<Measure> OfNodes { get; } = [MeanWhole, WholeP99, RollingTime];
+
     internal static readonly Measure MedianRecovery = Time("recovery_median", "median recovery", SlowestS, Statistic.Median);
 
     /// <summary>The mean recovery in the scenarios in which every replica recovers.</summary>

@@ -27,7 +27,7 @@ internal enum Topic
 /// <param name="Heading">In tables, on axes and in sentences.</param>
 /// <param name="Statistic">How its values are summed up.</param>
 /// <param name="Unit">None for a share.</param>
-/// <param name="Value">Its value in one trial. Null for the two criteria of a verdict that no single trial has.</param>
+/// <param name="Value">Its value in one trial. Null if no single trial has one, as for a whole node.</param>
 internal sealed partial record Measure(string Key, string Heading, Statistic Statistic, AxisUnit Unit, TrialValue? Value)
 {
     /// <summary>For a table of means in which some replicas do not recover.</summary>

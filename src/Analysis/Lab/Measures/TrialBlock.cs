@@ -96,22 +96,25 @@ internal sealed class SimulatedBlock() : TrialBlock(_capacity)
     private readonly FinishedTrial _trial = new();
 
     /// <summary>Each element is the same block, with the next trials.</summary>
-    public static IEnumerable<SimulatedBlock> Of(IEnumerable<FinishedTrial> trials)
+    public static IEnumerable<SimulatedBlock> Of(IEnumerable<FinishedTrial> trials) => new SimulatedBlock().FilledWith(trials);
+
+    /// <inheritdoc cref="Of"/>
+    public IEnumerable<SimulatedBlock> FilledWith(IEnumerable<FinishedTrial> trials)
     {
-        var (block, count) = (new SimulatedBlock(), 0);
+        var count = 0;
         foreach (var trial in trials)
         {
-            block._records[count++] = trial.Record;
+            _records[count++] = trial.Record;
             if (count == _capacity)
             {
-                block.Begin(count);
+                Begin(count);
                 count = 0;
-                yield return block;
+                yield return this;
             }
         }
 
-        block.Begin(count);
-        yield return block;
+        Begin(count);
+        yield return this;
     }
 
     public FinishedTrial TrialAt(int index) => _trial.PointAt(_records, index);

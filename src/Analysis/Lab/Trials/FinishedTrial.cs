@@ -34,6 +34,12 @@ internal sealed class FinishedTrial
 
     public bool LosesPrimary => Record.LosesPrimary;
 
+    /// <summary>
+    /// What replicas that fail one after the other add to the slowest recovery, until none recovers any more. Each is taken to be as slow.
+    /// </summary>
+    public double LaterRecoveriesS =>
+        Outcome.WorstRecoveryS > 0 ? (Record.Replicas - 1) * Math.Min(Record.StaggerS, Outcome.WorstRecoveryS) : 0;
+
     /// <summary>The share of the writes that are still refused at the end, from 0 to 1.</summary>
     public double HeldBackAtEnd => Record.HeldBackAtEnd;
 
@@ -105,6 +111,8 @@ internal readonly struct TrialRecord(in TrialState state, in WeatherSummary weat
     public readonly double WriteRatePerS = state.Parameters.WriteRatePerS;
     public readonly double FirstOutageS = weather.FirstOutageS;
     public readonly float HeldBackAtEnd = (float)FinishedTrial.HeldBackIn(in state);
+    public readonly float StaggerS = weather.Correlated ? (float)(FirstFailureS(faults, node: 2) - FirstFailureS(faults, node: 1)) : 0;
+    public readonly byte Replicas = (byte)state.ReplicaCount;
     public readonly bool LosesPrimary = weather.PrimaryLosses > 0;
     public readonly Stranding? StrandedBy = state.Result.Ended == Ending.Completed ? null : FinishedTrial.StrandingOf(in state);
     public readonly int BrokenPromises = Promises.BrokenIn(in state);
@@ -123,6 +131,19 @@ internal readonly struct TrialRecord(in TrialState state, in WeatherSummary weat
         }
 
         return false;
+    }
+
+    private static double FirstFailureS(ReadOnlySpan<Fault> faults, int node)
+    {
+        foreach (ref readonly var fault in faults)
+        {
+            if (fault.Node == node && fault.Kind is FaultKind.LinkDown or FaultKind.Crash or FaultKind.DiskLoss)
+            {
+                return fault.TimeS;
+            }
+        }
+
+        return 0;
     }
 }
 

@@ -114,6 +114,12 @@ internal partial struct Simulator<TRules, TScope, TObserver>
             return double.PositiveInfinity;
         }
 
+        // The compiler drops a branch on typeof before it inlines anything, so this costs the other scopes nothing.
+        if (typeof(TScope) == typeof(PausingScope) && waitsForOrder && _s.HoldsCopies)
+        {
+            return double.PositiveInfinity;
+        }
+
         if (waitsForOrder)
         {
             kind = EventKind.RebuildOrder;

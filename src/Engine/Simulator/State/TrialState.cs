@@ -156,6 +156,7 @@ public partial struct TrialState
     internal bool IsPaused;
     internal bool AwaitsFault;
     internal bool HasSearchScope;
+    internal bool HoldsCopies; // Only in a PausingTrial: no rebuild is ordered while it is set.
 
     // Set only with wrong estimates. Believed is a copy of the parameters, with the rates that hooks see.
     internal double CopyEstimate;

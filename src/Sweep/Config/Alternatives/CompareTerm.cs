@@ -70,7 +70,7 @@ internal sealed record CompareTerm(string Key, IReadOnlyList<string> Values, Tex
 
     private string? Problem()
     {
-        if (!Keys.Contains(Key))
+        if (!Keys.Contains(Key) && NodeParameters.Find(Key) is null)
         {
             return $"unknown key {QuotedText.Of(Key)}{HintForUnknownKey()}";
         }
@@ -94,6 +94,11 @@ internal sealed record CompareTerm(string Key, IReadOnlyList<string> Values, Tex
         if (Key is "version" or "versions" || ProtocolVersion.Find(Key, Variant.Named) is not null)
         {
             return $"; to compare versions, write {Protocol}=VERSION,VERSION";
+        }
+
+        if (Key is NodeReader.OrderKey or ServerSpec.VolumesKey)
+        {
+            return "; in a fleet or a server, change it with --set";
         }
 
         if (Rule.All.Any(rule => rule.Name == Key))

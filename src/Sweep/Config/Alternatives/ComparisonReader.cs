@@ -161,7 +161,14 @@ internal sealed class ComparisonReader
 
     private ComparedKey ReadKey(CompareTerm term)
     {
-        var parameter = ParameterSpace.Find(term.Key);
+        var ofNode = NodeParameters.Find(term.Key);
+        if (ofNode is not null && !_sweep.Specs.IsOfNode)
+        {
+            var hint = $"For one volume, compare {RecoveryParameters.RebuildRate.Key} or {VolumeParameters.CatchupRate.Key}";
+            throw new ConfigException([new(term.Place, term.Key, $"only a fleet or a server has this key. {hint}")]);
+        }
+
+        var parameter = ofNode ?? ParameterSpace.Find(term.Key);
         var listed = ListedFor(term);
         List<Change> values = listed.Count > 0
             ? [.. listed.Select(text => ReadValue(term, parameter, text)).OfType<Change>()]
@@ -180,6 +187,18 @@ internal sealed class ComparisonReader
         if (parameter is null)
         {
             return _errors.ReadDurability(given) is { } mode ? new DurabilityChange(mode) : null;
+        }
+
+        // Each class of a fleet reads the values for itself, so a factor multiplies its own.
+        if (_sweep.Specs.IsOfNode && parameter.Section == ParameterSection.Parameters && FleetScaling.FactorIn(text) is { } factor)
+        {
+            var (scaled, problem) = FleetScaling.Multiply(_sweep.Specs, parameter, factor);
+            return new SettingChange(parameter, scaled ?? throw new ConfigException([new(term.Place, term.Key, problem)]), text);
+        }
+
+        if (NodeParameters.All.Contains(parameter))
+        {
+            return new SettingChange(parameter, new ConstantSpec(NodeReader.ReadSetting(_errors, parameter, given)), text);
         }
 
         // A reader remembers the entry size, and would convert the other key's rates with the last one.
@@ -203,6 +222,7 @@ internal sealed class ComparisonReader
         return _sweep.Specs[parameter] switch
         {
             _ when words.Length > 0 => words.Select((word, number) => Constant(word, number)),
+            ConstantSpec single when NodeParameters.All.Contains(parameter) => [new(parameter, single.Value)],
             AutoSpec auto => [new(parameter, auto, SpecReader.Auto)],
             ChoiceSpec choice when _sweep.TypedChoices.TryGetValue(parameter, out var typed) => typed.Zip(choice.Values, Constant),
             RelativeSpec multiple => RoundValues.Of(multiple.Ratio, UnitKind.Ratio, _entryBytes)

@@ -1,4 +1,4 @@
-namespace WalSweep.Analysis.Experiments;
+namespace WalSweep.Sweep.Space;
 
 internal static class SpecScaling
 {

@@ -1,0 +1,59 @@
+namespace WalSweep.Questions.Nodes;
+
+/// <summary>What a node's link and its other volumes mean for the settings of each volume.</summary>
+internal sealed class NodeLimits
+{
+    /// <summary>An "auto" horizon allows for this many times the work of copying all volumes.</summary>
+    private const double _horizonMargin = 10;
+
+    private readonly double _bandwidthBytesPerS;
+    private readonly double _horizonS;
+
+    public NodeLimits(NodeScenario scenario, double bandwidthBytesPerS, Schedule schedule)
+    {
+        _bandwidthBytesPerS = bandwidthBytesPerS;
+        var (spareBytesPerS, bytes, turnsS) = (bandwidthBytesPerS, 0.0, 0.0);
+        foreach (var (number, volume) in scenario.Volumes.Index())
+        {
+            if (volume.WritesBytesPerS < spareBytesPerS)
+            {
+                Fitting.Add(number);
+                spareBytesPerS -= volume.WritesBytesPerS;
+                bytes += volume.Parameters.VolumeBytes;
+                turnsS += TurnDurationS(in volume.Parameters);
+            }
+        }
+
+        var workS = (bytes / spareBytesPerS) + (turnsS / Math.Min(schedule.AtOnce, schedule.CopiesAtOnce));
+        _horizonS = scenario.BackS + Math.Min(_horizonMargin * workS, RecoveryParameters.Horizon.Max);
+        CopyBytesPerS = spareBytesPerS / Math.Clamp(Fitting.Count, 1, schedule.AtOnce);
+    }
+
+    /// <summary>The numbers of the volumes whose live writes the link can carry. Any other never comes back.</summary>
+    public List<int> Fitting { get; } = [];
+
+    /// <summary>What the link would give a copy if as many ran as the schedule lets volumes recover.</summary>
+    public double CopyBytesPerS { get; }
+
+    public ScenarioParameters ParametersOf(VolumeScenario volume)
+    {
+        var own = volume.Parameters;
+        own.CatchupRatePerS = Math.Min(own.CatchupRatePerS, _bandwidthBytesPerS / own.EntryBytes);
+        own.RebuildRateBytesPerS = Math.Min(own.RebuildRateBytesPerS, _bandwidthBytesPerS);
+        if (volume.HasAutoReservation)
+        {
+            own.ReservationTtlS = AutoRule.ReservationS(own.VolumeBytes, Math.Min(own.RebuildRateBytesPerS, CopyBytesPerS));
+        }
+
+        if (volume.HasAutoHorizon)
+        {
+            own.HorizonS = Math.Max(own.HorizonS, _horizonS);
+        }
+
+        return own;
+    }
+
+    /// <summary>How long a volume keeps its turn for a copy at its own rate, with the wait for the control plane.</summary>
+    private static double TurnDurationS(in ScenarioParameters own) =>
+        (own.VolumeBytes / own.RebuildRateBytesPerS) + own.ControlCycleS + own.HeartbeatDelayS + own.ReconnectIntervalS + own.PlanDelayS;
+}
