@@ -86,8 +86,9 @@ public sealed class CheckVerbTests
         TestCli.Expect(exitCode, "check", "--faults", "2", "--random", "0", "--protocols", version);
 
     [Theory]
+    [Sampled]
     [InlineData("v1_5", ExitCode.Unequal)]
-    [InlineData("v2_recommended", ExitCode.Interrupted)]
+    [NightlyData("v2_recommended", ExitCode.Interrupted)]
     public void An_interrupted_search_still_fails_if_it_has_broken_a_safety_promise(string version, int exitCode)
     {
         var plan = CheckPlan.Of(ConfigReader.ParseChanged(CheckPlan.DefaultConfig, "check", []), [ProtocolVersion.Find(version)!]);

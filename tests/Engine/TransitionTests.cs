@@ -18,7 +18,7 @@ public class TransitionTests
     }
 
     [Fact]
-    [Heavy]
+    [Nightly]
     public void The_transitions_page_matches_the_transitions_and_causes_of_every_version() =>
         Golden.Check("tests/Engine/transitions.md", Table(CoverageSweep.OfRandomScenarios.Causes));
 

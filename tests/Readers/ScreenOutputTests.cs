@@ -34,9 +34,10 @@ public sealed partial class ScreenOutputTests : IDisposable
 
     [Heavy]
     [SysstatTheory]
+    [Sampled]
     [InlineData("iostat")]
-    [InlineData("vmstat")]
-    [InlineData("sar -d -o FILE 1 5")]
+    [NightlyData("vmstat")]
+    [NightlyData("sar -d -o FILE 1 5")]
     public void The_output_of_the_suggested_command_is_read(string command)
     {
         var suggested = Suggested(command);

@@ -8,7 +8,8 @@ namespace WalSweep.Tests.Repository;
 public sealed partial class GuideTests
 {
     /// <summary>These take minutes together, so only the full sample has them. No other command reads their files.</summary>
-    private static readonly string[] _slowCommands = ["merge ", "check ", "compare found/", "rules "];
+    private static readonly string[] _slowCommands =
+        ["merge ", "check ", "compare found/", "rules ", "fleet my-fleet.json --compare"];
 
     [Fact]
     [Heavy]

@@ -139,6 +139,7 @@ public sealed class StorySlideTests
 
     /// <summary>Here a few failovers wait very long for a second replica, so the median would hide most of the cost.</summary>
     [Fact]
+    [Nightly]
     public void The_cost_of_confirming_a_new_primary_is_the_mean_as_in_the_scorecard()
     {
         var findings = _failover.Value;

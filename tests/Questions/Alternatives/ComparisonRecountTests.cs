@@ -25,6 +25,7 @@ public sealed class ComparisonRecountTests(ITestOutputHelper output)
     ];
 
     [NodeFact]
+    [Nightly]
     public void Every_cell_equals_the_figure_from_a_separate_sweep()
     {
         Assert.True(Node.IsThere, "node and npm are not on the path, and CI=true demands that the rows are counted again");

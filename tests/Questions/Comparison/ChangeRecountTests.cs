@@ -48,6 +48,7 @@ public sealed class ChangeRecountTests(ITestOutputHelper output)
     ];
 
     [NodeFact]
+    [Nightly]
     public void The_counts_and_the_list_equal_a_join_with_other_counts_and_part_sizes()
     {
         Assert.True(Node.IsThere, "node and npm are not on the path, and CI=true demands that the rows are counted again");

@@ -118,6 +118,7 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
     public Task The_commands_on_the_page_reproduce_its_numbers_and_timelines() => ReproduceAsync("failover");
 
     [BrowserFact]
+    [Nightly]
     public Task Where_no_primary_fails_the_lost_writes_are_those_of_the_safety_test() => ReproduceAsync("bursty");
 
     [BrowserFact]

@@ -19,6 +19,7 @@ public sealed class FleetGoalTests
     }
 
     [Fact]
+    [Nightly]
     public void A_class_whose_device_is_too_small_gets_a_size_that_works_on_another_seed()
     {
         string[] only = ["db", "log", "reboot", "rack"];

@@ -100,7 +100,7 @@ public sealed class FleetNodeTests
     [InlineData("bandwidth", "rolling_time<8h", 93e6, 96e6)]
     [NightlyData("bandwidth", "whole_p99<1h", 68e6, 70e6)]
     [NightlyData("nodes", "whole_mean<1h", 14, 14)]
-    [InlineData("retention_bytes", "whole_p99<10min", 240e6, 260e6)]
+    [NightlyData("retention_bytes", "whole_p99<10min", 240e6, 260e6)]
     public void A_goal_on_whole_nodes_has_the_value_of_arithmetic(string key, string goal, double least, double most)
     {
         var study = FleetRun.Of(FleetRun.Read(_rolling), key, goal);
@@ -113,7 +113,7 @@ public sealed class FleetNodeTests
     /// 8 min × (750 + 10 w) ÷ (500 − 10 w) is 30 min at w = 23.7 MB/s.
     /// </summary>
     [Fact]
-    [Heavy]
+    [Nightly]
     public void A_classs_value_is_searched_on_nodes_if_they_do_not_confirm_it()
     {
         var study = FleetRun.Of(FleetRun.Read(_busy, "other.retention_bytes=15GiB").Only(["other"]), "write_rate", "recovery_p99<30min");

@@ -10,11 +10,11 @@ public sealed class FleetYearTests
 {
     private const double _tib = 1024 * Units.GiB, _pib = 1024 * _tib;
 
-    public static TheoryData<int> Seeds => [.. Enumerable.Range(TestSample.Seed, TestSample.Size(small: 3, full: 40))];
+    public static TheoryData<int> Seeds => [.. Enumerable.Range(TestSample.Seed, TestSample.Size(small: 1, full: 40))];
 
     /// <summary>The figures were computed from a generated file of 5,850 rows, before there was a command for them.</summary>
     [Fact]
-    [Heavy]
+    [Nightly]
     public void The_shipped_fleet_has_the_year_that_was_computed_by_hand()
     {
         // The calculation assumes that a crashed primary has no durable write that its replicas lack.

@@ -19,7 +19,7 @@ public sealed class ProtocolPageTests
     }
 
     [Fact]
-    [Heavy]
+    [Nightly]
     public void The_price_of_a_lease_has_the_simulated_numbers()
     {
         static string Row(string label, string version, params string[] changes)

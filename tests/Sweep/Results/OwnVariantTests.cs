@@ -150,10 +150,11 @@ public sealed class OwnVariantTests
 
     [Theory]
     [Heavy]
+    [Sampled]
     [InlineData("", 0, false)]
-    [InlineData("\"twin\", ", 1, false)]
-    [InlineData("\"v1_5\", \"v2\", ", 0, false)]
-    [InlineData("\"v2\", \"twin\", ", 0, true)]
+    [NightlyData("\"twin\", ", 1, false)]
+    [NightlyData("\"v1_5\", \"v2\", ", 0, false)]
+    [NightlyData("\"v2\", \"twin\", ", 0, true)]
     public void It_reaches_a_report_and_the_command_line_opens_its_folder(string others, int losses, bool isFlagged)
     {
         using var folder = new TemporaryFolder();
@@ -173,7 +174,7 @@ public sealed class OwnVariantTests
     }
 
     [Fact]
-    [Heavy]
+    [Nightly]
     public void Its_sweep_goes_on_until_the_protocol_changes()
     {
         using var folder = new TemporaryFolder();

@@ -120,8 +120,8 @@ public sealed class RefusedRunTests
     /// <summary>The README's command has no --out. It works in a checkout where an earlier version ran it.</summary>
     [Theory]
     [InlineData(true, "250")]
-    [InlineData(true, "150")]
-    [InlineData(false, "150")]
+    [NightlyData(true, "150")]
+    [NightlyData(false, "150")]
     [Heavy]
     [Sampled]
     public void A_default_folder_from_an_earlier_version_is_renamed_and_kept(bool isOtherModel, string count)

@@ -41,6 +41,7 @@ public sealed class CellFilesTests(ITestOutputHelper output)
         """);
 
     [NodeFact]
+    [Nightly]
     public void Cell_files_match_a_recount_of_the_rows_by_another_program()
     {
         Assert.True(Node.IsThere, "node and npm are not on the path, and CI=true demands that the rows are counted anew");

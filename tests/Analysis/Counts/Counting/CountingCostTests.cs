@@ -43,7 +43,7 @@ public sealed class CountingCostTests(ITestOutputHelper output)
     public void Allocations_do_not_grow_with_the_rows_of_a_row_group(bool isOfOneMap)
     {
         const int Unit = 400;
-        int[] sizes = [.. Enumerable.Repeat((int[])[2, 20], 3).SelectMany(kinds => kinds), 2];
+        int[] sizes = [.. Enumerable.Repeat((int[])[2, 20], 8).SelectMany(kinds => kinds), 2];
         var sample = SampleOf(seed: 21, sizes.Sum() * Unit);
         byte[][] files = [.. sizes.Select((count, index) => sample.Write(sizes[..index].Sum() * Unit, count * Unit, count * Unit))];
         var (opening, opened) = (new long[files.Length], new long[files.Length]);
@@ -63,7 +63,10 @@ public sealed class CountingCostTests(ITestOutputHelper output)
         Assert.Equal(sizes.Sum() * Unit, counted);
         long[] costs = [.. Enumerable.Range(1, files.Length - 2).Select(index => opening[index + 1] - opened[index])];
         output.WriteLine($"seed 21: bytes for large and small files in turn: {string.Join(", ", costs)}");
-        var (large, small) = (costs.Where((_, index) => index % 2 == 0).Min(), costs.Where((_, index) => index % 2 == 1).Min());
+
+        // Other tests share the pools of buffers, so a single file can cost more or less than usual.
+        long MedianOf(int parity) => costs.Where((_, index) => index % 2 == parity).Order().ElementAt(costs.Length / 4);
+        var (large, small) = (MedianOf(parity: 0), MedianOf(parity: 1));
         Assert.InRange(small, 0, 512 << 10);
         Assert.InRange(large, 0, small + (3 * 18 * Unit));
     }

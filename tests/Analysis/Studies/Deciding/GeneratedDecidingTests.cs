@@ -20,15 +20,15 @@ public sealed class GeneratedDecidingTests
     private static readonly string[] _columns =
         ["protocol", "durability", "ended", "rebuilds", "blocked_s", "unavailable_s", "lost_entries", "worst_recovery_s", "wal_peak_bytes"];
 
-    public static TheoryData<int> Seeds => [.. Enumerable.Range(TestSample.Seed, TestSample.Size(small: 6, full: 100))];
+    public static TheoryData<int> Seeds => [.. Enumerable.Range(TestSample.Seed, TestSample.Size(small: 3, full: 100))];
 
     [Theory]
     [Heavy]
     [MemberData(nameof(Seeds))]
-    [InlineData(250016935)] // With tags of two bytes, two of its commands share a folder.
-    [InlineData(516218)] // Without its reservation time, V2 rebuilds less, but recovers more slowly.
-    [InlineData(516292)]
-    [InlineData(518859)] // In one row, no first recovery has a time, but later ones do.
+    [NightlyData(250016935)] // With tags of two bytes, two of its commands share a folder.
+    [NightlyData(516218)] // Without its reservation time, V2 rebuilds less, but recovers more slowly.
+    [NightlyData(516292)]
+    [NightlyData(518859)] // In one row, no first recovery has a time, but later ones do.
     public void Each_row_equals_the_sweep_of_its_command_and_no_clear_timer_or_budget_is_missing(int seed)
     {
         using var folder = new TemporaryFolder();

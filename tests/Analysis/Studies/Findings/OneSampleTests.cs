@@ -17,7 +17,7 @@ public sealed class OneSampleTests
         Assert.Equal(scenarios, new DecidingRows(Configs.With("\"seed\": 1").EndingAt(swept), new(default)).Scenarios.Count);
 
     [Fact]
-    [Heavy]
+    [Nightly]
     public void All_studies_have_that_sample_and_one_design_has_one_result()
     {
         var config = ConfigReader.Load(Golden.PathOf("configs/boundaries.json")).EndingAt(17_000);

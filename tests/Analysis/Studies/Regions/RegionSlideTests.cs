@@ -17,8 +17,9 @@ public sealed class RegionSlideTests
 
     [Theory]
     [Heavy]
+    [Sampled]
     [InlineData("boundaries", 3)]
-    [InlineData("failover", 1)]
+    [NightlyData("failover", 1)]
     public void The_cells_of_every_panel_agree_with_the_stored_rows(string name, int rowCount)
     {
         using var folder = new TemporaryFolder();

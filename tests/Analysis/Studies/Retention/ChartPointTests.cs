@@ -18,7 +18,7 @@ public sealed class ChartPointTests
     ];
 
     [Fact]
-    [Heavy]
+    [Nightly]
     public void The_curves_are_those_of_sweeps_with_variants()
     {
         using var folder = new TemporaryFolder();

@@ -11,6 +11,7 @@ public sealed class RightChoicePageTests(Browser browser) : IClassFixture<Browse
 {
     /// <summary>With WALSWEEP_MAPS set to a folder, screenshots are saved there.</summary>
     [BrowserFact]
+    [Nightly]
     public async Task Pointing_at_a_region_gives_the_times_of_its_trials_on_a_desktop_and_a_dark_phone()
     {
         using var folder = new TemporaryFolder();

@@ -7,8 +7,9 @@ public sealed class EqualTermsTests
 {
     [Theory]
     [Heavy]
+    [Sampled]
     [InlineData("regions", "5000")]
-    [InlineData("boundaries", "1500")]
+    [NightlyData("boundaries", "1500")]
     public void The_added_row_equals_that_of_a_sweep_with_the_design(string config, string count)
     {
         using var without = new JudgedSweep(config, "--count", count, "--protocols", "v1_5,v2");

@@ -18,8 +18,9 @@ public sealed class OneNumberTests : IDisposable
     /// <summary>With the smaller count, the first scenarios are the whole sweep.</summary>
     [Theory]
     [Heavy]
+    [Sampled]
     [InlineData(3_000, "3,000")]
-    [InlineData(17_000, "16,384")]
+    [NightlyData(17_000, "16,384")]
     public void Every_output_has_the_values_of_the_files(int count, string first)
     {
         var terminal = Run("boundaries", "--count", $"{count}", "--protocols", "v1_5,v2,v2_recommended");
@@ -63,7 +64,7 @@ public sealed class OneNumberTests : IDisposable
     }
 
     [Fact]
-    [Heavy]
+    [Nightly]
     public void Lost_writes_have_the_share_of_the_table_if_the_sweep_has_failovers()
     {
         var terminal = Run("failover", "--count", "17000", "--protocols", "v1_5", "--set", "durability=sync_quorum", "--no-slides");

@@ -13,10 +13,11 @@ public sealed class StepSweepTests : IDisposable
 
     [Theory]
     [Heavy]
+    [Sampled]
     [InlineData(
         "boundaries", "v1,v1_5,v2",
         "v1 v1_5 no_time_limit streaming reservations restarts tail_chasing lineage open_choices keep_wal recommended")]
-    [InlineData("failover", "v1_5,v2_3", "v1_5 no_time_limit reservations restarts tail_chasing lineage")]
+    [NightlyData("failover", "v1_5,v2_3", "v1_5 no_time_limit reservations restarts tail_chasing lineage")]
     public void The_rows_of_the_steps_own_sweep_give_every_number(string config, string versions, string steps)
     {
         TestCli.Expect(ExitCode.Done, "run", config, "--count", "1500", "--protocols", versions, "--out", _folder["out"], "--no-slides");

@@ -11,7 +11,7 @@ public sealed class MisleadingConfigTests
     [NightlyData("small_volume", "V2 over V1.5 for safety", "retention_bytes=")]
     [InlineData("retention", "V2.2 over V2.1 for recovery_s_median", "V2.2 can overwrite the last replica")]
     [NightlyData("bigvol_rare", "V2.2 over V2.1 for not_recovered", "V2 never recovers in 89 %", "V1.5 always recovers")]
-    [InlineData("blips", "V2.2 over V2.1 for recovery_s_p99", "p99 recovery")]
+    [NightlyData("blips", "V2.2 over V2.1 for recovery_s_p99", "p99 recovery")]
     [NightlyData("rare_burst", "V2.2 over V2.1", "at the price of blocked_s_mean")]
     [Sampled]
     public void The_decision_and_the_answer_agree_with_the_rows(string name, params string[] facts)

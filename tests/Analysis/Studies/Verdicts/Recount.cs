@@ -15,7 +15,7 @@ internal sealed class Recount(List<Row> rows, List<Row> testRows)
     public static readonly string[] Columns =
     [
         "protocol", "durability", "retention_bytes", "ended", "path", "recovery_s", "blocked_s", "unavailable_s", "lost_entries",
-        "leaked_entries", "wal_peak_bytes", "explicit", "rebuilds", "scenario", "worst_recovery_s",
+        "leaked_entries", "wal_peak_bytes", "explicit", "rebuilds", "scenario", "worst_recovery_s", "transferred_bytes",
     ];
 
     /// <summary>A value, and a range of three standard errors on each side. Less is better, except for caught_up.</summary>
