@@ -44,6 +44,11 @@ internal sealed class FleetPage(FleetStudy study, Func<string, string> commandFo
     public List<DeckSlide> Slides =>
         field ??= RollingText.Of(study) is { } rolling ? [rolling.Slide(SlideYears), DrawSlide()] : [DrawSlide()];
 
+    private FleetYear MainYear => study.Years.FindLast(one => one.Version.Equals(study.Main))!;
+
+    /// <summary>Where most of the main version's rebuilds come from, unless the opening says that.</summary>
+    private string[] MainCause => ReferenceEquals(MainYear, FleetText.Explained(study)) ? [] : FleetText.CauseOfRebuilds(MainYear);
+
     private List<FleetYear> SlideYears => [.. study.Years.Intersect(FleetText.Featured(study).Union(study.Years).Take(_mostSlideRows))];
 
     public ReportPage ToPage()
@@ -60,7 +65,7 @@ internal sealed class FleetPage(FleetStudy study, Func<string, string> commandFo
         {
             Display = SectionDisplay.AsAnswer,
             Tables = [Stacked(FleetTables.Year(study))],
-            Remarks = [FleetTables.Footnote, .. FleetNotes.Of(study), .. FleetNotes.General(study)],
+            Remarks = [FleetTables.Footnote, .. MainCause, .. FleetNotes.Of(study), .. FleetNotes.General(study)],
             Commands = [.. CauseCommands()],
         };
         var incidents = new ReportSection("incidents", "Each incident")
@@ -96,7 +101,7 @@ internal sealed class FleetPage(FleetStudy study, Func<string, string> commandFo
     /// <summary>For the explained version and the main one: where most rebuilds come from, and the command that shows why.</summary>
     private IEnumerable<ReportCommand> CauseCommands()
     {
-        foreach (var year in new[] { FleetText.Explained(study), study.Years.FindLast(one => one.Version.Equals(study.Main))! }.Distinct())
+        foreach (var year in new[] { FleetText.Explained(study), MainYear }.Distinct())
         {
             if (FleetText.LargestCause(year, Measure.MeanRebuilds, namesClass: false) is { } cause)
             {
