@@ -173,17 +173,21 @@ public sealed class DrawnGoalTests(ITestOutputHelper output)
             var number = Math.Round(edge.Number * (isLower ? 0.9 : 1.1), setting.IsWhole ? 0 : 9);
             var worse = new SettingChange(setting, number);
 
-            // A tenth can step over a gap that is only one two-digit value wide.
-            var further = new SettingChange(setting, edge.Number * (isLower ? 0.8 : 1.2));
-            if (!row.Search.Includes(worse) && !row.Search.Includes(further) && SettingSearch.IsValid(sweep, row.Version, worse))
+            // A tenth can step over a narrow gap, such as a tooth of the saw that heartbeats make of a fixed outage.
+            var next = row.Search.Values[row.Search.Values.IndexOf(edge) + (isLower ? -1 : 1)];
+            if (!row.Search.Includes(worse) && SettingSearch.IsValid(sweep, row.Version, worse))
             {
-                // An edge must also hold in as many scenarios of the next run.
-                var changed = Change.SetAll(sweep, [worse]);
-                List<Outcome> beyond = [.. Sweep(changed, _scenarios), .. Sweep(changed, _scenarios, SobolSequence.RunLength)];
-                var strandsMore = Stranded(beyond) > Math.Max(0, mostStranded - ErrorOf(mostStranded));
-                var overBeyond = question.ShareOver(beyond);
-                Assert.True(overBeyond > allowed - ErrorOf(allowed) || strandsMore, $"{overBeyond} beyond {edge.Text} meets {context}");
+                Assert.True(Misses(worse) || Misses(next), $"{worse.Text} and {next.Text}, beyond {edge.Text}, meet {context}");
             }
+        }
+
+        // An edge must also hold in as many scenarios of the next run.
+        bool Misses(SettingChange value)
+        {
+            var changed = Change.SetAll(sweep, [value]);
+            List<Outcome> beyond = [.. Sweep(changed, _scenarios), .. Sweep(changed, _scenarios, SobolSequence.RunLength)];
+            var strandsMore = Stranded(beyond) > Math.Max(0, mostStranded - ErrorOf(mostStranded));
+            return question.ShareOver(beyond) > allowed - ErrorOf(allowed) || strandsMore;
         }
 
         return edges.Count;
