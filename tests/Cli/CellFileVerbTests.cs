@@ -13,7 +13,7 @@ public sealed class CellFileVerbTests
         ["outage-write-rate-pairs.parquet", "outage-write-rate-recovery.parquet", "outage-write-rate.parquet"];
 
     [Fact]
-    [Heavy]
+    [Nightly]
     public void Run_and_report_write_identical_cell_files()
     {
         using var folder = new TemporaryFolder();

@@ -15,7 +15,7 @@ public sealed class MemoryTests(ITestOutputHelper log)
 
     /// <summary>A run with a quarter of the limit must fail, which shows that the limit is enforced.</summary>
     [PosixFact]
-    [Heavy]
+    [Nightly]
     public void Reading_rows_and_writing_a_report_use_bounded_memory()
     {
         using var folder = new TemporaryFolder();

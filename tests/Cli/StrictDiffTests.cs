@@ -17,7 +17,7 @@ public sealed class StrictDiffTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
-    [Heavy]
+    [Nightly]
     public void Three_planted_flaws_each_fail_and_an_unchanged_build_passes()
     {
         var before = RunOwn<Unchanged>("before");

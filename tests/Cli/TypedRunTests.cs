@@ -50,7 +50,7 @@ public sealed class TypedRunTests : IDisposable
     }
 
     [PosixFact]
-    [Heavy]
+    [Nightly]
     public void The_printed_command_runs_into_a_new_folder_and_never_names_one_that_exists()
     {
         File.WriteAllText(_folder["typed.json"], _config);

@@ -26,6 +26,7 @@ public sealed class VariantSweepTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Theory]
+    [Nightly]
     [MemberData(nameof(Settings))]
     [Sampled]
     public void Its_rows_and_counts_equal_those_of_a_separate_sweep(string version, string settings)

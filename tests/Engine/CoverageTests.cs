@@ -30,6 +30,7 @@ public class CoverageTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [Nightly]
     public void The_coverage_page_lists_the_first_scenario_for_each_transition_and_reason()
     {
         var extremes = CoverageSweep.OfCommitted("extremes");

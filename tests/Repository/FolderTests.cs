@@ -42,7 +42,7 @@ public sealed partial class FolderTests
     public void Each_folder_uses_only_the_types_of_earlier_ones(string project) => AssertOrder($"src/{project}", ListedFolders(project));
 
     [Fact]
-    [Heavy]
+    [Nightly]
     public void Nothing_that_draws_simulates()
     {
         string[] simulating = [nameof(Lab), nameof(VersionTrials), nameof(BatchSimulator)];

@@ -9,7 +9,7 @@ namespace WalSweep.Tests.Slides;
 public sealed class ReviewTests
 {
     [Fact]
-    [Heavy]
+    [Nightly]
     public void The_nine_slides_tell_the_story_in_order()
     {
         var report = ReportOf("boundaries", 20_000);

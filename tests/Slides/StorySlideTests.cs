@@ -117,6 +117,7 @@ public sealed class StorySlideTests
     }
 
     [Fact]
+    [Nightly]
     public void The_scorecard_says_that_it_omits_best_effort_and_gives_advice_that_needs_hardware() => MessageAssert.Has(
         "V2 with the advised setup, under sync_quorum: write stall … → …. The last four rows omit best effort, which can lose writes.",
         OutcomeSection.Of(_failover.Value)!.Slide!.Line);

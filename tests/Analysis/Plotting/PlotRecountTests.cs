@@ -72,6 +72,7 @@ public sealed class PlotRecountTests(PlottedSweep sweep, FaultSweep faults, ITes
     ];
 
     [NodeFact]
+    [Nightly]
     public void Generated_plots_agree_with_DuckDB_in_every_cell() => Recount(sweep.Root, 40, Plot);
 
     [NodeFact]

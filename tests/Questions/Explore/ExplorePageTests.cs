@@ -54,6 +54,7 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
     });
 
     [BrowserFact]
+    [Nightly]
     public Task A_click_and_its_address_show_that_versions_timeline_below_its_map() =>
         UseAsync(["bursty", "--set", "count=500"], async (page, _) =>
     {

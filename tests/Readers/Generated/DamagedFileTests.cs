@@ -14,7 +14,7 @@ public sealed class DamagedFileTests : IDisposable
     public void Dispose() => _files.Dispose();
 
     [Fact]
-    [Heavy]
+    [Nightly]
     public void No_damage_makes_the_size_smaller()
     {
         var faults = Enumerable.Range(TestSample.Seed, TestSample.Size(100, 600)).Select(FaultOf).OfType<string>().ToList();

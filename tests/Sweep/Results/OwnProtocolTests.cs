@@ -200,7 +200,7 @@ public sealed class OwnProtocolTests
     }
 
     [Fact]
-    [Heavy]
+    [Nightly]
     public void Rows_of_a_changed_protocol_are_never_mixed_with_its_earlier_rows()
     {
         using var folder = new TemporaryFolder();

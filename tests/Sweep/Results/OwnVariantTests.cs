@@ -123,7 +123,7 @@ public sealed class OwnVariantTests
     }
 
     [Fact]
-    [Heavy]
+    [Nightly]
     public void Its_rows_equal_those_of_the_same_variant_of_the_built_in_version()
     {
         using var folder = new TemporaryFolder();
@@ -149,7 +149,7 @@ public sealed class OwnVariantTests
     }
 
     [Theory]
-    [Heavy]
+    [Nightly]
     [Sampled]
     [InlineData("", 0, false)]
     [NightlyData("\"twin\", ", 1, false)]

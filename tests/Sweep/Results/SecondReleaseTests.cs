@@ -39,7 +39,7 @@ public sealed class SecondReleaseTests
     }
 
     [Theory]
-    [Heavy]
+    [Nightly]
     [InlineData(Single, "700")]
     [InlineData(Bundled, "67110000")]
     public void A_larger_count_extends_a_Release_2_folder(string name, string count)

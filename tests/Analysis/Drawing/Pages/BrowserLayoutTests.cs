@@ -8,6 +8,7 @@ namespace WalSweep.Tests.Analysis.Pages;
 public sealed class BrowserLayoutTests(Browser browser) : IClassFixture<Browser>
 {
     [BrowserFact]
+    [Nightly]
     public async Task The_pages_of_shipped_sweeps_have_no_layout_faults()
     {
         // The schema is no config, and walsweep server writes no page.

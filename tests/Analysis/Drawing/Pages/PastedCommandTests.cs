@@ -16,6 +16,7 @@ public sealed class PastedCommandTests(Browser browser, PastedCommandTests.TwoSw
     private const long _ownVolumeBytes = 77L << 30;
 
     [BrowserFact]
+    [Nightly]
     [Sampled]
     public async Task Each_command_of_an_opened_page_works_on_its_own_sweep_after_a_move()
     {

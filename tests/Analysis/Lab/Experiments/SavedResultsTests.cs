@@ -26,7 +26,7 @@ public sealed class SavedResultsTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
-    [Heavy]
+    [Nightly]
     public void A_second_report_simulates_only_what_has_changed_and_a_damaged_cache_changes_nothing()
     {
         var findings = ReportTwice("fleet", "--count", "600");

@@ -32,7 +32,7 @@ public sealed class TwinTests
         [.. TestSample.Cases(Variant.Named.Select(version => version.Name), name => name is "v1_5" or "v2" or "v1_5_patched")];
 
     [Theory]
-    [Heavy]
+    [Nightly]
     [Sampled]
     [MemberData(nameof(Versions))]
     public void A_twin_gets_the_same_rows_table_promises_and_deciding_settings(string name)

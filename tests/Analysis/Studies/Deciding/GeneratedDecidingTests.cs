@@ -23,7 +23,7 @@ public sealed class GeneratedDecidingTests
     public static TheoryData<int> Seeds => [.. Enumerable.Range(TestSample.Seed, TestSample.Size(small: 3, full: 100))];
 
     [Theory]
-    [Heavy]
+    [Nightly]
     [MemberData(nameof(Seeds))]
     [NightlyData(250016935)] // With tags of two bytes, two of its commands share a folder.
     [NightlyData(516218)] // Without its reservation time, V2 rebuilds less, but recovers more slowly.

@@ -12,7 +12,7 @@ public sealed class StepSweepTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Theory]
-    [Heavy]
+    [Nightly]
     [Sampled]
     [InlineData(
         "boundaries", "v1,v1_5,v2",
