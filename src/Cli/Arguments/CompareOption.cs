@@ -35,7 +35,8 @@ internal sealed class CompareOption : Option<string[]>
         string[] measures = [.. Measure.OfNodes.Select(measure => measure.Key)];
         CompletionSources.Add([.. NodeParameters.All.Select(setting => setting.Key)]);
         Goals.CompletionSources.Add(measures);
-        Goals.Description += $" For whole nodes, it can also be {string.Join(", ", measures)}.";
+        Goals.Description += $" For whole nodes, it can also be {string.Join(", ", measures)}. "
+            + "A fleet's lost_writes is a rate, as in \"lost_writes<0.01/year\".";
     }
 
     public string[] WordsIn(ParseResult call) => call.GetValue(this) ?? [];

@@ -3,6 +3,7 @@ using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
+using WalSweep.Questions.Chains;
 using WalSweep.Questions.Fleet;
 using WalSweep.Slides;
 using WalSweep.Sweep.Config;
@@ -13,12 +14,13 @@ namespace WalSweep.Cli;
 /// <summary><c>fleet</c>: the rebuilds, stalls and WAL of a year, by class of volume and by incident.</summary>
 internal sealed class FleetVerb() : Verb(FleetSpec.Key, $"walsweep fleet {ShippedConfigs.Fleet}")
 {
-    private const string _page = "index.html", _table = $"{FleetPage.Name}.csv", _experiments = "experiments";
+    private const string _page = "index.html", _table = $"{FleetPage.Name}.csv", _experiments = "experiments", _chains = "chains";
     private const int _widestLine = 100;
 
-    private static readonly string[] _slideNames = [RollingText.SlideName, FleetPage.Name];
+    private static readonly string[] _slideNames = [RollingText.SlideName, FleetPage.Name, RiskText.SlideName];
 
-    private static string[] Pictures => [.. _slideNames.Select(FigureFile), .. _slideNames.Select(SlideFile)];
+    private static string[] Pictures =>
+        [.. _slideNames.Select(FigureFile), .. _slideNames.Select(SlideFile), FigureFile(ChainScenario.FigureName)];
 
     public override Command Build(Streams streams)
     {
@@ -36,7 +38,7 @@ internal sealed class FleetVerb() : Verb(FleetSpec.Key, $"walsweep fleet {Shippe
         var table = CommandSyntax.OutputOption("--csv", "Also writes every experiment into this file.");
         var folder = SweepArguments.Out("The folder for the page, its slide and its experiments. [default: results/<config name>]");
         var (open, threads) = (SweepArguments.Open(), SweepArguments.Threads());
-        var command = new Command(Name, "Adds up a year of a whole fleet on its nodes: rolling deploys, rebuilds, stalls and WAL.");
+        var command = new Command(Name, "Adds up a year of a whole fleet on its nodes: rolling deploys, rebuilds, stalls, WAL and losses.");
         config.AddTo(command);
         Array.ForEach<Option>([compare.Goals, only, table, folder, open, threads], command.Add);
         command.SetAction(call =>
@@ -90,6 +92,11 @@ internal sealed class FleetVerb() : Verb(FleetSpec.Key, $"walsweep fleet {Shippe
 
         streams.Give(FleetText.Opening(study).Prepend(FleetText.Headline(study)).SelectMany(Wrap));
         streams.Give([.. Lines(FleetTables.Year(study)), .. Wrap(FleetTables.Footnote)]);
+        if (RiskText.Of(study) is { } risks)
+        {
+            streams.Give([.. Lines(risks.Table()), .. risks.Notes.SelectMany(Wrap)]);
+        }
+
         streams.Give([.. Lines(FleetTables.Incidents(study)), .. FleetTables.OnMarks(study).SelectMany(Wrap)]);
         streams.Give(["", .. FleetNotes.Of(study).SelectMany(Wrap)]);
     }
@@ -114,7 +121,9 @@ internal sealed class FleetVerb() : Verb(FleetSpec.Key, $"walsweep fleet {Shippe
     /// <summary>The old page goes first, and the new one comes last. So no page ever stands beside the files of another.</summary>
     private static void Write(FleetStudy study, string root, string? tablePath, Streams streams)
     {
-        var page = new FleetPage(study, name => CommandText.Of("run", Path.Combine(root, _experiments, name)));
+        string ReplayOf(ChainScenario chain) =>
+            CommandText.Of("replay", Path.Combine(root, _chains, chain.FileName), "--protocol", chain.Version.Name);
+        var page = new FleetPage(study, name => CommandText.Of("run", Path.Combine(root, _experiments, name)), ReplayOf);
         var csv = OutputFile.BytesOf(page.Experiments.WriteCsv);
         if (tablePath is not null)
         {
@@ -124,17 +133,25 @@ internal sealed class FleetVerb() : Verb(FleetSpec.Key, $"walsweep fleet {Shippe
         (string, byte[]) Png(DeckSlide slide) => (SlideFile(slide.Name), ReportSlides.Of(slide).ToPng());
         var slides = page.Slides;
         var pngs = InParallel.Begin(() => slides.ConvertAll(Png));
-        var configs = page.Configs.Select(config => (Name: Path.Combine(_experiments, config.Name), config.Content)).ToList();
-        var figures = slides.Select(slide => (FigureFile(slide.Name), SvgWriter.ToBytes(slide.Figure)));
-        List<(string Name, byte[] Content)> files = [.. configs, (_table, csv), .. figures];
+        List<(string Name, byte[] Content)> inputs =
+        [
+            .. page.Configs.Select(config => (Path.Combine(_experiments, config.Name), config.Content)),
+            .. page.Chains.Select(chain => (Path.Combine(_chains, chain.Scenario.FileName), chain.Scenario.Json)),
+        ];
+        var figures = slides.Select(slide => slide.Figure).Append(page.Timeline).OfType<Figure>();
+        List<(string Name, byte[] Content)> files =
+            [.. inputs, (_table, csv), .. figures.Select(figure => (FigureFile(figure.Name), SvgWriter.ToBytes(figure)))];
         var problem = PngPictures.ProblemOf(() => files.AddRange(pngs.GetAwaiter().GetResult()));
         streams.Say(problem is null ? [] : [$"The fleet has no slide: {problem}"]);
         var html = SlideLinks.AddTo(PageWriter.Write(page.ToPage()), problem is null ? slides.ConvertAll(one => SlideFile(one.Name)) : []);
 
-        var experiments = new DirectoryInfo(Path.Combine(root, _experiments));
-        var earlier = experiments.Exists ? experiments.EnumerateFiles().Select(file => Path.Combine(_experiments, file.Name)) : [];
-        string[] stale = [_page, .. Pictures, .. earlier.Except(configs.Select(config => config.Name))];
+        IEnumerable<string> FilesIn(string folder) => new DirectoryInfo(Path.Combine(root, folder)) is { Exists: true } found
+            ? found.EnumerateFiles().Select(file => Path.Combine(folder, file.Name))
+            : [];
+        string[] stale = [_page, .. Pictures, .. FilesIn(_experiments).Concat(FilesIn(_chains)).Except(inputs.Select(input => input.Name))];
         new AnswerFolder(root, streams) { ListsFiles = false }.Write([.. files, (_page, Encoding.UTF8.GetBytes(html))], stale);
+        var first = page.Chains.Take(1).Select(chain => chain.Scenario);
+        streams.Say(first.Select(chain => $"To replay a common chain of {chain.Version.Label}: {ReplayOf(chain)}"));
         FileLink.Say("Each class under each version: ", Path.Combine(root, _page), "", streams);
     }
 

@@ -25,6 +25,13 @@ internal sealed class PausingTrial
         version.Start(in parameters, ref _state);
     }
 
+    /// <summary>Continues from where another trial has paused, which stays as it is.</summary>
+    public void CopyFrom(PausingTrial other)
+    {
+        (_version, NextEventS) = (other._version, other.NextEventS);
+        _state.CopyFrom(in other._state);
+    }
+
     /// <summary>Holds back the orders to rebuild from now on, or lets them through again. The next step applies that.</summary>
     public void HoldCopies(bool holds, double nowS)
     {

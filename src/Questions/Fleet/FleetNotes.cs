@@ -8,10 +8,7 @@ namespace WalSweep.Questions.Fleet;
 /// <summary>The sentences without which a fleet's tables would mislead.</summary>
 internal static class FleetNotes
 {
-    private const string _leftOut = "The tables leave out incidents that overlap by chance, and handing over a primary before a deploy.";
-
-    private const string _onSafety =
-        "That includes faults that overlap. For how often they lose writes, run an experiment on a replica, and read its scorecard.";
+    private const string _leftOut = "The tables leave out handing over a primary before a deploy.";
 
     private const string _onStranded =
         "A replica that never recovers counts as one rebuild, and as the slowest. The data sent and the time are then unknown (–).";
@@ -27,12 +24,13 @@ internal static class FleetNotes
         var link = $"{ComparisonNotes.OnOwnLink} To let every version stream them on the copy's link, add "
             + $"--set {RecoveryParameters.RebuildTail.Key}=shared";
         var streams = study.Years.SelectMany(year => year.Parts).Any(part => part.StreamsOnOwnLink);
-        return [.. study.Safety.Count > 0 ? [_onSafety] : Array.Empty<string>(), .. streams ? [link] : Array.Empty<string>(), _leftOut];
+        return streams ? [link, _leftOut] : [_leftOut];
     }
 
     /// <summary>What follows the tables, a line each.</summary>
     public static List<string> Of(FleetStudy study)
     {
+        const string Stranded = "replicas that never recover";
         var parts = study.Years.SelectMany(year => year.Parts).ToList();
         string[] IfAny(Measure harm, string note) => parts.Exists(part => part.Result[harm] > 0) ? [note] : [];
         string[] Cause(Measure measure, string what, bool namesClass) =>
@@ -42,8 +40,7 @@ internal static class FleetNotes
         var sweep = experiment.Config.With([.. study.Fleet.Common.Protocols]);
         return
         [
-            .. Cause(Measure.Lost, "the losses follow", namesClass: true),
-            .. Cause(Measure.NotRecovered, "the replicas that never recover follow", namesClass: true),
+            .. FleetTables.HasStranded(study) ? Cause(Measure.NotRecovered, $"the {Stranded} follow", namesClass: true) : [],
             .. Cause(Measure.MeanStall, "the time without writes follows", namesClass: false),
             .. IfAny(Measure.NotRecovered, _onStranded),
             .. IfAny(Measure.Stuck, ComparisonNotes.OnStuck),

@@ -2,13 +2,15 @@ using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Statistics;
+using WalSweep.Questions.Chains;
 
 namespace WalSweep.Questions.Fleet;
 
 /// <summary>A fleet's page, its slide, and its experiments as a table and as configs.</summary>
 /// <param name="study">What to show.</param>
 /// <param name="commandFor">Gives the command that runs one of <see cref="Configs"/>, by its name.</param>
-internal sealed class FleetPage(FleetStudy study, Func<string, string> commandFor)
+/// <param name="replayOf">Gives the command that replays one of <see cref="Chains"/>.</param>
+internal sealed class FleetPage(FleetStudy study, Func<string, string> commandFor, Func<ChainScenario, string> replayOf)
 {
     public const string Name = "fleet";
 
@@ -40,9 +42,23 @@ internal sealed class FleetPage(FleetStudy study, Func<string, string> commandFo
 
     public ReportTable Experiments => field ??= ExperimentTable();
 
-    /// <summary>That of a rolling incident, if there is one, and then that of the rebuilds.</summary>
-    public List<DeckSlide> Slides =>
-        field ??= RollingText.Of(study) is { } rolling ? [rolling.Slide(SlideYears), DrawSlide()] : [DrawSlide()];
+    /// <summary>Those of a rolling incident, of the rebuilds and of the losses, as far as the fleet has them.</summary>
+    public List<DeckSlide> Slides => field ??=
+        [.. new[] { RollingText.Of(study)?.Slide(SlideYears), DrawSlide(), RiskText.Of(study)?.Slide(SlideYears) }.OfType<DeckSlide>()];
+
+    /// <summary>An example of each chain that the answer names, with the sentence that names it.</summary>
+    public List<(string Sentence, ChainScenario Scenario)> Chains => field ??=
+    [
+        .. from one in RiskText.Of(study)?.Explained ?? []
+           let words = new[] { one.Year.Version.Name, one.Harm.Measure.Key, one.Year.Condition.Length > 0 ? one.Year.FileTag : "" }
+           let fileName = $"{string.Join('-', words.Where(word => word.Length > 0).Distinct())}.json"
+           let scenario = ChainScenario.Of(one.Year.Chains!.Commonest[one.Harm], one.Year.Parts[0].OwnVersion, fileName)
+           where scenario is not null
+           select (RiskText.OnChain(one.Year, one.Harm), scenario),
+    ];
+
+    /// <summary>That of the first of <see cref="Chains"/>; null if there is none.</summary>
+    public Figure? Timeline => field ??= Chains is [var first, ..] ? first.Scenario.Timeline : null;
 
     private FleetYear MainYear => study.Years.FindLast(one => one.Version.Equals(study.Main))!;
 
@@ -68,6 +84,14 @@ internal sealed class FleetPage(FleetStudy study, Func<string, string> commandFo
             Remarks = [FleetTables.Footnote, .. MainCause, .. FleetNotes.Of(study), .. FleetNotes.General(study)],
             Commands = [.. CauseCommands()],
         };
+        var risk = RiskText.Of(study) is not { } risks ? null : new ReportSection("risk", "How often writes are lost")
+        {
+            Display = SectionDisplay.AsAnswer,
+            Tables = [Stacked(risks.Table()), Stacked(risks.Details())],
+            Remarks = risks.Notes,
+            Commands = [.. Chains.Select(one => new ReportCommand($"{one.Sentence} To replay one", replayOf(one.Scenario)))],
+        };
+        var chain = Timeline is null ? null : new ReportSection("chain", "The timeline of a chain") { Figures = [new(Timeline)] };
         var incidents = new ReportSection("incidents", "Each incident")
         {
             Display = SectionDisplay.AsAnswer,
@@ -86,7 +110,7 @@ internal sealed class FleetPage(FleetStudy study, Func<string, string> commandFo
             Commands = [.. commands],
         };
         var slides = Slides.Select(slide => ReportSection.Of(slide.Name == Name ? "rebuilds" : slide.Name, slide));
-        ReportSection?[] sections = [goal, year, incidents, .. slides, classes, experiments];
+        ReportSection?[] sections = [goal, year, risk, incidents, .. slides, chain, classes, experiments];
         var title = hasGoal ? FleetText.GoalTitle(study) : common.Title;
         var scenarios = NumberText.Counted(_lines.Min(line => line.Part.Result.Scenarios), "scenario");
         var nodes = NumberText.Counted(_lines.Min(line => line.Part.Nodes!.Outcomes.Length), "whole node");
@@ -116,9 +140,10 @@ internal sealed class FleetPage(FleetStudy study, Func<string, string> commandFo
     private DeckSlide DrawSlide()
     {
         var years = SlideYears;
-        var (incidents, harms) = (FleetTables.IncidentsOf(study), FleetTables.RareHarmsIn(study));
+        var incidents = FleetTables.IncidentsOf(study);
+        string[] stranded = FleetTables.HasStranded(study) ? [FleetTables.StrandedHeading] : [];
         var most = years.Max(year => incidents.Max(incident => incident.Rebuilds(year).Value));
-        CellLine[] Bar(Measured rebuilds) => rebuilds.Value == 0
+        CellLine[] Bar(Measured rebuilds) => !FleetYear.IsPrecise(rebuilds)
             ? [new(FleetText.Count(rebuilds), TextStyle.Detail)]
             : [new(FleetText.Count(rebuilds), TextStyle.Detail), CellLine.Bar(rebuilds.Value / most, DeckStyles.Rebuilds)];
         BarRow RowOf(FleetYear year) => new(
@@ -126,14 +151,10 @@ internal sealed class FleetPage(FleetStudy study, Func<string, string> commandFo
             [new(year.Name, TextStyle.Strong)],
             .. incidents.Select(incident => Bar(incident.Rebuilds(year))),
             [new(FleetText.Count(year.Rebuilds), TextStyle.Strong)],
-            .. harms.Select(harm => new CellLine[] { new(FleetText.CountOfHarm(year.Yearly(harm.Measure)), TextStyle.Detail) }),
+            .. stranded.Select(_ => new CellLine[] { new(FleetTables.Stranded(year), TextStyle.Detail) }),
             [new(NumberText.RoughBytes(year.WalBytes), TextStyle.Detail)],
         ]);
-        List<string> headings =
-        [
-            "rebuilds after", .. incidents.Select(one => one.Heading), "in all", .. harms.Select(one => one.Heading),
-            FleetTables.WalHeading,
-        ];
+        List<string> headings = ["rebuilds after", .. incidents.Select(one => one.Heading), "in all", .. stranded, FleetTables.WalHeading];
         var tuned = study.AsConfigured is null ? "" : $", with each class's {study.Question!.Setting.Key} set for the goal";
         string[] line = [$"A year of {NumberText.Counted(years[0].Volumes, "volume")}{tuned}.", .. FleetText.BesideRebuilds(study)];
         return new(Name, FleetText.OnRebuilds(study), new BarTable(headings, years.ConvertAll(RowOf)), string.Join(' ', line));
@@ -153,7 +174,7 @@ internal sealed class FleetPage(FleetStudy study, Func<string, string> commandFo
             { Words("values", "with"), line => ReportCell.Of(Change.Describe(line.Part.Values)) },
             { "volumes", null, line => TableCells.Count(line.Experiment.Class.Volumes) },
             { "cases_per_year", "cases a year", line => Count(line.Experiment.PerYear) },
-            { "rebuilds_per_year", "rebuilds a year", line => Rebuilds(line.Part.Yearly(Measure.MeanRebuilds)) },
+            { "rebuilds_per_year", "rebuilds a year", line => Rebuilds(new FleetYear([line.Part]).Rebuilds) },
             { "scenarios", null, line => TableCells.Count(line.Part.Result.Scenarios) },
         };
         foreach (var (name, measure, isOnPage) in _measures)
@@ -169,7 +190,7 @@ internal sealed class FleetPage(FleetStudy study, Func<string, string> commandFo
             columns.Add($"{name}_high", null, line => TableCells.Number(of(line.Part).Interval.High, ""));
         }
 
-        AddEnds("rebuilds_per_year", part => part.Yearly(Measure.MeanRebuilds));
+        AddEnds("rebuilds_per_year", part => new FleetYear([part]).Rebuilds);
         foreach (var (name, measure, _) in _measures.Where(one => one.Measure.Statistic != Statistic.Peak))
         {
             AddEnds(name, part => part.Result.Shown(measure));
@@ -181,6 +202,13 @@ internal sealed class FleetPage(FleetStudy study, Func<string, string> commandFo
             Measured TimeOf(FleetPart part) => part.Nodes!.TotalOf(measure, part.RollingNodes).Estimate;
             columns.Add(name, null, line => TableCells.Number(TimeOf(line.Part).Value, ""));
             AddEnds(name, TimeOf);
+        }
+
+        foreach (var (name, harm) in new[] { ("losses_per_year", Measure.Lost), ("operator_calls_per_year", Measure.NeedsOperator) })
+        {
+            Measured RateOf(FleetPart part) => new FleetYear([part]).Yearly(harm);
+            columns.Add(name, null, line => TableCells.Number(RateOf(line.Part).Value, ""));
+            AddEnds(name, RateOf);
         }
 
         return columns.Of(Name, "Every experiment", _lines, line => line.Part.Version.Name);
@@ -199,7 +227,7 @@ internal sealed class FleetPage(FleetStudy study, Func<string, string> commandFo
             {
                 var version = Year.FileTag == Part.Version.Name ? $", under {Part.Version.Label}" : "";
                 var values = Part.Values.Length == 0 ? "" : $", with {Change.Describe(Part.Values)}";
-                return $"{Experiment.Class.Name}: {Experiment.Incident.Name} on {FleetText.NodeOf(Experiment.Role)}{version}{values}";
+                return $"{Experiment.Class.Name}: {Experiment.Incident.Name} on {Experiment.Node}{version}{values}";
             }
         }
 

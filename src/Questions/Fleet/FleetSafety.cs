@@ -5,7 +5,7 @@ using WalSweep.Sweep.Running;
 namespace WalSweep.Questions.Fleet;
 
 /// <summary>
-/// Whether each version keeps acknowledged writes if faults overlap, which a fleet's incidents never do. As in a comparison, one search
+/// Whether each version keeps acknowledged writes in every short sequence of faults, however rare. As in a comparison, one search
 /// covers all numbers. Each durability, quorum and option gets its own.
 /// </summary>
 /// <param name="Findings">Their values are those of these keys in which the searches differ.</param>

@@ -11,6 +11,9 @@ internal sealed class FleetSearch
     /// <summary>The far end of a class's values needs only a rough check, on this share of the usual nodes.</summary>
     private const double _shareForEnds = 1.0 / 64;
 
+    /// <summary>If the losses are only shown, and no goal limits them, their chains begin with a round this many times smaller.</summary>
+    private const int _fewerBesideOtherGoal = 4;
+
     private readonly FleetSpec _fleet;
     private readonly List<GoalQuestion> _questions;
     private readonly Lab _lab;
@@ -19,10 +22,14 @@ internal sealed class FleetSearch
     /// <summary>The size of each experiment that confirms an answer.</summary>
     private readonly int _scenarios;
 
+    /// <summary>The first round of chains. A rare share needs more scenarios, but no more of these.</summary>
+    private readonly int _chains;
+
     /// <summary><paramref name="questions"/> has one for each class.</summary>
     public FleetSearch(FleetSpec fleet, List<GoalQuestion> questions, ProtocolVersion version, Lab lab)
     {
         _scenarios = ClassGoal.ScenariosFor(fleet, questions[0]);
+        _chains = (int)fleet.Common.Count;
         VolumeClass Under(VolumeClass one) => one with { Config = ClassGoal.WithOnly(one.Config, version).EndingAt(_scenarios) };
         _fleet = fleet with { Classes = fleet.Classes.ConvertAll(Under) };
         _questions = questions;
@@ -61,7 +68,7 @@ internal sealed class FleetSearch
     public (List<ClassGoal> Goals, FleetYear Year) ForEachClass()
     {
         var numbers = Enumerable.Range(0, _fleet.Classes.Count).ToList();
-        if (Question.HasGoalOfNode)
+        if (Question.NeedsNodes)
         {
             ClassGoal FindWithOthers(int index) => ClassGoal.Of(_fleet.Classes[index], SearchOnNodes(FleetPlan.Of(_fleet), index, []));
             return ([.. _lab.Map(numbers, FindWithOthers)], AsConfigured());
@@ -92,6 +99,10 @@ internal sealed class FleetSearch
         return (goals, YearOf(PlanOf(goals)));
     }
 
+    /// <summary>Adds the overlaps to the year of an answer.</summary>
+    public FleetYear WithOverlaps(FleetYear year) =>
+        YearOverlaps.AddTo(year, Question.LimitsYearlyLosses ? _chains : _chains / _fewerBesideOtherGoal, start: 0, _lab);
+
     /// <summary>Whether a year's weighed incidents meet all goals.</summary>
     public static bool Meets(GoalQuestion question, FleetYear year)
     {
@@ -108,6 +119,13 @@ internal sealed class FleetSearch
     private FleetYear YearOf(FleetPlan plan) =>
         _simulator.WithSharedLink(_simulator.Of(plan, _scenarios, NodeSampleSize.Usual)) with { FileTag = _fleet.Common.Protocols[0].Name };
 
+    /// <summary>Only a goal on lost writes needs chains while it searches.</summary>
+    private FleetYear Sample(FleetPlan plan, NodeSampleSize nodes)
+    {
+        var year = _simulator.Of(plan, _scenarios, nodes);
+        return Question.LimitsYearlyLosses ? YearOverlaps.AddTo(year, (int)(_chains * nodes.ShareOfUsual), nodes.Start, _lab) : year;
+    }
+
     private bool IsConfirmed(List<ClassGoal> goals, int index, FleetYear year)
     {
         var goal = goals[index];
@@ -119,7 +137,7 @@ internal sealed class FleetSearch
         bool IsClearlyMissedAt(SettingChange end)
         {
             var plan = PlanOf(goals).Narrowed(index, [.. goal.Besides, end]);
-            var row = plan.WhyNotPlaced() is null ? RowOf(_simulator.Of(plan, _scenarios, new(Start: 0, _shareForEnds))) : null;
+            var row = plan.WhyNotPlaced() is null ? RowOf(Sample(plan, new(Start: 0, _shareForEnds))) : null;
             return row is null || Question.Goals.Exists(one => one.IsClearlyMissedBy(row, row));
         }
 
@@ -127,7 +145,7 @@ internal sealed class FleetSearch
         var allEnds = goal.Used.SearchesKey ? search.EndsOf(search.Ranges).Select(end => end.Value) : [];
         var ends = allEnds.Where(end => !goal.Values.Contains(end));
         var own = Question.IsAboutFact
-            ? _simulator.Of(PlanOf(goals).Narrowed(index, goal.Values), _scenarios, NodeSampleSize.Usual)
+            ? Sample(PlanOf(goals).Narrowed(index, goal.Values), NodeSampleSize.Usual)
             : year.ByClass.ElementAt(index);
         return Meets(Question, own) && !ends.Any(IsClearlyMissedAt);
     }
@@ -149,7 +167,7 @@ internal sealed class FleetSearch
 
     private GoalSearch Search(SweepConfig sweep, GoalQuestion question, Func<Change[], FleetPlan> planWith, Predicate<SettingChange> allows)
     {
-        ExperimentResult ResultOf(NodeSampleSize nodes, Change[] values) => _simulator.Of(planWith(values), _scenarios, nodes).Result;
+        ExperimentResult ResultOf(NodeSampleSize nodes, Change[] values) => Sample(planWith(values), nodes).Result;
         return NodeSearch.Run(sweep, question, ClassGoal.AskedPerSimulated * _scenarios, _lab, ResultOf, allows);
     }
 }

@@ -72,7 +72,8 @@ internal sealed record FleetStudy(FleetSpec Fleet, List<FleetYear> Years, List<C
             Condition = Change.Describe(combinations[0][index]),
             FileTag = plans.Count == 1 ? "" : FormattableString.Invariant($"{index + 1}"),
         };
-        List<FleetYear> years = [.. fleet.Common.Protocols.SelectMany(version => plans.Select((_, index) => YearOf(version, index)))];
+        var asked = fleet.Common.Protocols.SelectMany(version => plans.Select((_, index) => (Version: version, Index: index)));
+        List<FleetYear> years = [.. lab.Map([.. asked], one => YearOf(one.Version, one.Index))];
         return new(fleet, years, Goals: []) { Safety = safety.GetAwaiter().GetResult().WithLossesIn(years) };
     }
 
@@ -98,7 +99,8 @@ internal sealed record FleetStudy(FleetSpec Fleet, List<FleetYear> Years, List<C
         }
 
         var safety = FleetSafety.Search(study.Years.SelectMany(year => year.Parts, (_, part) => part.Experiment), lab.Stop);
-        return study with { Question = question, Safety = safety.WithLossesIn(study.Years) };
+        List<FleetYear> years = [.. lab.Map(study.Years, year => Under(year.Version).WithOverlaps(year))];
+        return study with { Question = question, Years = years, Safety = safety.WithLossesIn(years) };
     }
 
     private static FleetSpec WithShownVersions(FleetSpec fleet, List<ComparisonQuestion> questions)
@@ -141,7 +143,6 @@ internal sealed record FleetStudy(FleetSpec Fleet, List<FleetYear> Years, List<C
 
         if (first is GoalQuestion search)
         {
-            NodeSearch.RequireNoLosses(search);
             if (search.Goals.Exists(goal => goal.Measure == Measure.RollingTime) && !fleet.Incidents.Exists(one => one.IsRolling))
             {
                 throw Goal.Refusal($"{Measure.RollingTime.Key} needs an incident with \"{FleetSpec.RollingKey}\": true");

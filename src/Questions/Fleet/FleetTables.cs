@@ -11,18 +11,20 @@ internal static class FleetTables
 {
     public const string Footnote = "* a year, for each volume. A recovery starts when the outage ends.";
 
-    public const string WalHeading = "node's WAL";
+    public const string WalHeading = "node's WAL", StrandedHeading = "never recover";
 
     private const string _mark = "\u00a0!";
 
     private const int _mostIncidents = 5;
 
-    /// <summary>The harms that get a column only if they happen, each with its heading.</summary>
-    public static List<(Measure Measure, string Heading)> RareHarmsIn(FleetStudy study)
-    {
-        (Measure Measure, string Heading)[] all = [(Measure.NotRecovered, "never recover"), (Measure.Lost, "lose writes")];
-        return [.. all.Where(harm => study.Years.Exists(year => year.Sum(harm.Measure) > 0))];
-    }
+    /// <summary>Whether replicas that never recover get a column.</summary>
+    public static bool HasStranded(FleetStudy study) => study.Years.Exists(year => year.Strands);
+
+    public static string Stranded(FleetYear year) => FleetText.CountOfHarm(year.Yearly(Measure.NotRecovered));
+
+    /// <summary>In a year, for each volume.</summary>
+    public static string TimeWithoutWrites(FleetYear year) =>
+        year.Sum(Measure.Stuck) > 0 ? "stuck" : ForEachVolume(year, Measure.MeanStall);
 
     /// <summary>The incidents, each with a heading. If there are too many, those with the fewest rebuilds share the last.</summary>
     public static List<(string Heading, Func<FleetYear, Measured> Rebuilds)> IncidentsOf(FleetStudy study)
@@ -41,21 +43,18 @@ internal static class FleetTables
 
     public static ReportTable Year(FleetStudy study, bool hasAllClasses = false)
     {
-        static ReportCell Rough(Measured amount, Func<double, string> text) => ReportCell.Of(FleetText.TimeOrBytes(amount, text));
-        static ReportCell ForEachVolume(FleetYear year, Measure time) =>
-            Rough(year.Yearly(time), timeS => NumberText.RoughDuration(timeS / year.Volumes));
         var columns = Named($"{NumberText.Counted(study.Years[0].Volumes, "volume")}, a year");
         columns.Add("rebuilds", "rebuilds", row => Count(row.Year.Rebuilds));
-        foreach (var (harm, heading) in RareHarmsIn(study))
+        if (HasStranded(study))
         {
-            columns.Add(harm.Key, heading, row => ReportCell.Of(FleetText.CountOfHarm(row.Year.Yearly(harm))));
+            columns.Add(Measure.NotRecovered.Key, StrandedHeading, row => ReportCell.Of(Stranded(row.Year)));
         }
 
-        columns.Add("sent", "data sent", row => Rough(row.Year.Yearly(Measure.MeanSent), NumberText.RoughBytes));
+        columns.Add("sent", "data sent", row =>
+            ReportCell.Of(FleetText.TimeOrBytes(row.Year.Yearly(Measure.MeanSent), NumberText.RoughBytes)));
         columns.Add("recovering", "recovering*", row =>
-            ReportCell.Of(ForEachVolume(row.Year, Measure.MeanRecovering).Text + (RecoversAllYear(row.Year) ? _mark : "")));
-        columns.Add("no_writes", "no writes*", row =>
-            row.Year.Sum(Measure.Stuck) > 0 ? ReportCell.Of("stuck") : ForEachVolume(row.Year, Measure.MeanStall));
+            ReportCell.Of(ForEachVolume(row.Year, Measure.MeanRecovering) + (RecoversAllYear(row.Year) ? _mark : "")));
+        columns.Add("no_writes", "no writes*", row => ReportCell.Of(TimeWithoutWrites(row.Year)));
         columns.Add("p99", Measure.RecoveryP99.Heading, row => ReportCell.Of(TimeOrNever(row.Year.Result[Measure.RecoveryP99])));
         columns.Add("wal", WalHeading, row => ReportCell.Of(NumberText.RoughBytes(row.Year.WalBytes)));
         return Of(hasAllClasses ? "classes" : "year", "A year of the fleet", columns, RowsOf(study, hasAllClasses));
@@ -141,6 +140,9 @@ internal static class FleetTables
 
         return Of("goal", "The values that meet the goal", columns, rows);
     }
+
+    private static string ForEachVolume(FleetYear year, Measure time) =>
+        FleetText.TimeOrBytes(year.Yearly(time), timeS => NumberText.RoughDuration(timeS / year.Volumes));
 
     private static string TimeOrNever(double timeS) => double.IsFinite(timeS) ? NumberText.RoughDuration(timeS) : NumberText.Never;
 

@@ -8,7 +8,7 @@ namespace WalSweep.Questions.Fleet;
 internal static class FleetText
 {
     private const int _mostInSentence = 4;
-    private const string _stranded = "A replica never recovers";
+    private const string _stranded = "A replica never recovers", _under = "under\u00a0";
 
     /// <summary>A number of events in a year, with two digits.</summary>
     public static string Count(double count) => count switch
@@ -34,7 +34,7 @@ internal static class FleetText
     /// <summary>The answer in a sentence or two. A rolling incident leads it.</summary>
     public static string Headline(FleetStudy study) => RollingText.Of(study)?.Headline ?? OnRebuilds(study);
 
-    /// <summary>The rebuilds of each version, or of the main version with each value. Worse harms follow, so that none hides.</summary>
+    /// <summary>The rebuilds of each version, or of the main version with each value. Then the replicas that never recover.</summary>
     public static string OnRebuilds(FleetStudy study)
     {
         var years = Featured(study);
@@ -45,9 +45,8 @@ internal static class FleetText
         var first = isCompared
             ? $"{years[0].Version.Label} would rebuild {volumes} a year with {years[0].Condition}"
             : $"{years[0].Name} would rebuild {volumes} a year";
-        var lost = Harm("Writes are lost", years, year => year.Yearly(Measure.Lost));
-        var stranded = Harm(_stranded, years, year => year.Yearly(Measure.NotRecovered));
-        return string.Join(' ', [$"{Joined([first, .. years.Skip(1).Select(Later)])}.", .. lost, .. stranded]);
+        var stranded = OnHarm(_stranded, years.FindAll(year => year.Strands), year => year.Yearly(Measure.NotRecovered));
+        return string.Join(' ', [$"{Joined([first, .. years.Skip(1).Select(Later)])}.", .. stranded]);
     }
 
     /// <summary>What follows the headline, a sentence or two each.</summary>
@@ -65,17 +64,18 @@ internal static class FleetText
         return years.Find(one => one.Version == ProtocolVersion.V15) ?? years[0];
     }
 
-    /// <summary>Where most of the rebuilds come from, what a shared link would cost, and what the year does not cover.</summary>
+    /// <summary>The risks, where most of the rebuilds come from, what a shared link would cost, and what the year leaves out.</summary>
     public static List<string> BesideRebuilds(FleetStudy study)
     {
         var years = Featured(study);
         static Measured Stranded(FleetYear year) => new(year.StrandedOnSharedLink, Interval.At(year.StrandedOnSharedLink));
         return
         [
+            .. RiskText.Of(study) is { } risks ? [risks.OnLosses, .. risks.OnCost] : Array.Empty<string>(),
             .. CostOfFewest(years),
             .. study.AsConfigured is { } before ? [BeforeGoal(before)] : Array.Empty<string>(),
             .. CauseOfRebuilds(Explained(study)),
-            .. Harm("If writes share the copy's link, a replica never recovers a further", study.Years, Stranded),
+            .. OnHarm("If writes share the copy's link, a replica never recovers a further", study.Years, Stranded),
             .. study.Fleet.LeftOut.Count == 0 ? Array.Empty<string>() : [$"Not included: {Few(study.Fleet.LeftOut)}."],
         ];
     }
@@ -97,12 +97,11 @@ internal static class FleetText
             return [];
         }
 
-        var (volumes, incident, role, _, _) = largest.Parts[0].Experiment;
-        var (share, where) = (NumberText.Percent(largest.Sum(measure) / year.Sum(measure)), namesClass ? $" of {volumes.Name}" : "");
-        return [$"Under {year.Name}, {share} of {what} \"{incident.Name}\" on {NodeOf(role)}{where}."];
+        var experiment = largest.Parts[0].Experiment;
+        var share = NumberText.Percent(largest.Sum(measure) / year.Sum(measure));
+        var where = namesClass ? $" of {experiment.Class.Name}" : "";
+        return [$"Under {year.Name}, {share} of {what} \"{experiment.Incident.Name}\" on {experiment.Node}{where}."];
     }
-
-    public static string NodeOf(FleetRole role) => role == FleetRole.Primary ? "the primary" : "a replica";
 
     public static string GoalTitle(FleetStudy study) =>
         study.Question!.Statement(study.Question.IsOfAllClasses ? " for the fleet" : " for each class", noun: "incident");
@@ -144,12 +143,14 @@ internal static class FleetText
     /// <summary>A note that only some classes get starts with their names.</summary>
     public static List<string> GoalNotes(FleetStudy study)
     {
+        const string OnBounds = "Where too few chains lose writes for a rate, its bound must meet the goal.";
+        string[] onBounds = study.Question!.LimitsYearlyLosses ? [OnBounds] : [];
         if (study.GoalsOfAll.Count > 0)
         {
             const string OnWorst = $"A node's time is that of the worst kind of incident. To choose, use {FleetSpec.OnlyOption}.";
             var notes = NodeGoal.NotesOn(study.GoalsOfAll.Select(goal => goal.Row));
-            var takesWorst = study.Question!.HasGoalOfNode && study.Fleet.Incidents.Count > 1;
-            return takesWorst ? [.. notes, OnWorst] : notes;
+            var takesWorst = study.Question!.Goals.Exists(goal => goal.IsOfNode) && study.Fleet.Incidents.Count > 1;
+            return [.. notes, .. takesWorst ? [OnWorst] : Array.Empty<string>(), .. onBounds];
         }
 
         static List<string> NotesOf(IEnumerable<ClassGoal> goals) =>
@@ -161,6 +162,7 @@ internal static class FleetText
         return
         [
             .. byText.Select(same => same.Count() == study.Fleet.Classes.Count ? same.Key : $"{Few([.. same])}: {same.Key}"),
+            .. onBounds,
             study.Question!.IsAboutFact
                 ? "The year below has the config's own values."
                 : "The year below has the values of the rows that show a WAL. A class without a value keeps the config's.",
@@ -192,7 +194,7 @@ internal static class FleetText
         const double RoundsUp = 1.05;
         var high = amount.Interval.High;
         return FleetYear.IsPrecise(amount) || !(high is > 0 and < double.PositiveInfinity) ? text(amount.Value)
-            : $"under\u00a0{text(NumberText.TwoDigits(high) >= high ? high : RoundsUp * high)}";
+            : $"{_under}{text(NumberText.TwoDigits(high) >= high ? high : RoundsUp * high)}";
     }
 
     /// <summary>A design in which writes wait for every replica has few rebuilds, so the headline alone would favour it.</summary>
@@ -207,10 +209,11 @@ internal static class FleetText
             : [];
     }
 
-    private static string[] Harm(string fact, List<FleetYear> years, Func<FleetYear, Measured> countOf)
+    private static string[] OnHarm(string fact, List<FleetYear> years, Func<FleetYear, Measured> countOf)
     {
         var byCount = years.Where(year => countOf(year).Value > 0).GroupBy(year => Count(countOf(year)), year => year.Name);
-        var clauses = byCount.Select((same, index) => $"{same.Key} times{(index == 0 ? " a year" : "")} under {Few([.. same])}");
+        static string Times(string count) => $"{count.Replace(_under, "fewer than ", StringComparison.Ordinal)} times";
+        var clauses = byCount.Select((same, index) => $"{Times(same.Key)}{(index == 0 ? " a year" : "")} under {Few([.. same])}");
         return byCount.Any() ? [$"{fact} {string.Join(", and ", clauses)}."] : [];
     }
 }

@@ -14,11 +14,14 @@ internal sealed class YearSimulator(ProtocolVersion version, Lab lab)
     /// <summary>The lone trials of one year, which take up to ten seconds. It gets fewer while it has found no case of a harm.</summary>
     private const long _mostTrials = 1 << 23, _mostTrialsWithoutCase = 1 << 18;
 
-    /// <summary>The most nodes of one incident, as a multiple of their usual number.</summary>
+    /// <summary>An incident's nodes start at their usual number divided by this, and can grow to it multiplied by this.</summary>
     private const int _mostTimesUsual = 4;
 
+    /// <summary>Two for each batch.</summary>
+    private const int _leastNodes = 32;
+
     /// <summary>What nodes add may be uncertain by this share of a printed number, with 95 % confidence.</summary>
-    private const double _mostErrorOfNodes = 0.1;
+    private const double _mostErrorOfNodes = 0.15;
 
     /// <summary>If lone volumes have over this many times the work of those on the nodes, the nodes lack some rare weather.</summary>
     private const double _mostTimesWorkByChance = 1.2;
@@ -34,10 +37,13 @@ internal sealed class YearSimulator(ProtocolVersion version, Lab lab)
     public FleetYear Precisely(FleetPlan plan)
     {
         var lone = Refine(WithoutNodes(plan.Experiments(), new(plan.Fleet.Common, (int)plan.Fleet.Common.Count)));
-        return OnNodes(WithSharedLink(lone), plan, NodeSampleSize.Usual, mayGrow: true);
+        var onNodes = OnNodes(WithSharedLink(lone), plan, NodeSampleSize.Usual, mayGrow: true);
+        return YearOverlaps.AddTo(onNodes, (int)plan.Fleet.Common.Count, start: 0, lab);
     }
 
-    /// <summary>The year of a plan. An experiment has the same share of <paramref name="scenarios"/> as of the usual nodes.</summary>
+    /// <summary>
+    /// The year of a plan if no incidents overlap. An experiment has the same share of <paramref name="scenarios"/> as of the usual nodes.
+    /// </summary>
     public FleetYear Of(FleetPlan plan, int scenarios, NodeSampleSize nodes)
     {
         var lone = new ScenarioSet(plan.Fleet.Common, (int)(scenarios * nodes.ShareOfUsual)) { Start = nodes.Start };
@@ -121,22 +127,28 @@ internal sealed class YearSimulator(ProtocolVersion version, Lab lab)
         var measures = ExperimentOf(lone[0].Experiment, new(plan.Fleet.Common, Count: 0)).Tallied();
         var experiment = new NodeExperiment(source, plan.Fleet.Order, measures, lab);
         var usual = nodes.CountFor(source);
-        var sample = experiment.Simulate(nodes.Start, usual);
+        var sample = experiment.Simulate(nodes.Start, mayGrow ? Math.Max(_leastNodes, usual / _mostTimesUsual) : usual);
         while (true)
         {
             var batches = lone.ConvertAll(part => BatchesOf(GroupOf(part, plan), sample, experiment, nodes.Start));
             var corrections = batches.ConvertAll(ofGroup => new NodeCorrection(ofGroup, measures));
             var result = sample.Nodes with { TimesWork = TimesWork(lone, corrections) };
-            FleetPart OnNode(FleetPart part, NodeCorrection correction) =>
-                part with { Result = correction.ApplyTo(part.Result, result.TimesWork), Nodes = result };
-            List<FleetPart> parts = [.. lone.Zip(corrections, OnNode)];
+            FleetPart OnNode(FleetPart part, int index)
+            {
+                var group = GroupOf(part, plan);
+                var crowding = new Crowding(source.SourceOf(group), group, [.. batches[index].SelectMany(batch => batch?.Samples ?? [])]);
+                var corrected = corrections[index].ApplyTo(part.Result, result.TimesWork);
+                return part with { Result = corrected, Nodes = result, Crowding = crowding };
+            }
+
+            List<FleetPart> parts = [.. lone.Select(OnNode)];
             var count = sample.Nodes.Outcomes.Length;
             if (!mayGrow || count >= _mostTimesUsual * usual || ArePrecise(parts, corrections))
             {
                 return parts;
             }
 
-            sample = sample.Then(experiment.Simulate(nodes.Start + count, usual));
+            sample = sample.Then(experiment.Simulate(nodes.Start + count, count));
         }
     }
 

@@ -19,6 +19,7 @@ internal sealed partial record Goal(Measure Measure, double Limit, bool AllowsEq
     [
         [Measure.NoRebuild, Measure.RecoveryP99, Measure.MeanRecovery, .. Measure.OfNodes],
         [Measure.WriteStall, Measure.MeanStall, Measure.LongestStall],
+        [Measure.Lost, Measure.YearlyLosses],
     ];
 
     /// <summary>The share of the scenarios that may miss the limit. It is 0 for a peak or a mean, and if none may.</summary>
@@ -32,7 +33,9 @@ internal sealed partial record Goal(Measure Measure, double Limit, bool AllowsEq
     public bool IsOfNode => Measure.OfNodes.Contains(Measure);
 
     /// <summary>The limit with all its digits.</summary>
-    public string LimitText => Measure.IsShare ? NumberText.ExactPercent(Limit) : SpecText.AsWritten(Limit, KindOf(Measure.Unit));
+    public string LimitText => Measure.IsShare ? NumberText.ExactPercent(Limit)
+        : Measure == Measure.YearlyLosses ? YearlyRate.Exact(Limit)
+        : SpecText.AsWritten(Limit, KindOf(Measure.Unit));
 
     /// <exception cref="ConfigException">The text is no goal.</exception>
     public static Goal Parse(string text, bool hasNodes = false)
@@ -40,15 +43,19 @@ internal sealed partial record Goal(Measure Measure, double Limit, bool AllowsEq
         var parts = Syntax().Match(text).Groups;
         var (sign, amount) = (parts["sign"].Value, parts["amount"].Value);
         var measure = MeasureNamed(parts["key"].Value, hasNodes ? [.. Measure.Named, .. Measure.OfNodes] : Measure.Named);
-        var example = $"\"{measure.Key}{(measure.IsMoreBetter ? ">90%" : ExampleLimit(measure.Unit))}\"";
+        var isYearly = hasNodes && measure == Measure.Lost;
+        var example = $"\"{measure.Key}{(isYearly ? "<0.01/year" : measure.IsMoreBetter ? ">90%" : ExampleLimit(measure.Unit))}\"";
         if (sign.Length == 0)
         {
             throw Refusal($"{measure.Key} has no limit. Put the goal in quotes, or the shell takes < and > for a file: {Option} {example}");
         }
 
-        var hint = measure == Measure.WriteStall ? $". To limit the time, use {Measure.LongestStall.Key}" : "";
-        var limit = LimitOf(amount, measure.Unit) ?? throw Refusal($"expected a limit as in {example}, found {QuotedText.Of(text)}{hint}");
-        var goal = new Goal(measure, limit, AllowsEqual: sign.EndsWith('='));
+        var hint = measure == Measure.WriteStall ? $". To limit the time, use {Measure.LongestStall.Key}"
+            : measure == Measure.Lost && !hasNodes && YearlyRate.Parse(amount) is not null ? ". For a rate, use walsweep fleet"
+            : "";
+        var limit = (isYearly ? RateOf(amount) : LimitOf(amount, measure.Unit))
+            ?? throw Refusal($"expected a limit as in {example}, found {QuotedText.Of(text)}{hint}");
+        var goal = new Goal(isYearly ? Measure.YearlyLosses : measure, limit, AllowsEqual: sign.EndsWith('='));
         var isPerfect = goal.HarmOf(limit) == 0;
         if (!sign.StartsWith(measure.IsMoreBetter ? '>' : '<') && !(isPerfect && sign[0] == '='))
         {
@@ -88,7 +95,7 @@ internal sealed partial record Goal(Measure Measure, double Limit, bool AllowsEq
     public string Format(double value)
     {
         var usual = Measure.Format(value);
-        if (value == Limit || usual != Measure.Format(Limit) || Measure.Unit == AxisUnit.Bytes)
+        if (value == Limit || usual != Measure.Format(Limit) || Measure.Unit == AxisUnit.Bytes || Measure == Measure.YearlyLosses)
         {
             return usual;
         }
@@ -104,6 +111,11 @@ internal sealed partial record Goal(Measure Measure, double Limit, bool AllowsEq
     {
         var (strict, orEqual) = Measure.IsMoreBetter ? ("over", "at least") : ("under", "at most");
         var bound = $"{(AllowsEqual ? orEqual : strict)} {LimitText}";
+        if (Measure == Measure.YearlyLosses)
+        {
+            return $"volumes lose writes {(AllowsEqual ? "at most" : "less than")} {LimitText}";
+        }
+
         if (!Measure.IsShare)
         {
             return $"{Measure.Heading} {bound}";
@@ -132,6 +144,14 @@ internal sealed partial record Goal(Measure Measure, double Limit, bool AllowsEq
         AxisUnit.Bytes => "<20GiB",
         _ => "<1%",
     };
+
+    private static double? RateOf(string amount)
+    {
+        var perYear = amount is "0" or Units.None ? 0 : YearlyRate.Parse(amount);
+        return perYear <= YearlyRate.Least
+            ? throw Refusal($"no simulation shows that a fleet never loses writes. Allow more than {YearlyRate.Of(YearlyRate.Least)}")
+            : perYear;
+    }
 
     /// <summary>A share needs its percent sign, because 1 could mean 1 % or all.</summary>
     private static double? LimitOf(string amount, AxisUnit unit)

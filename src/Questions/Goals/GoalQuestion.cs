@@ -58,13 +58,16 @@ internal sealed record GoalQuestion : ComparisonQuestion
 
     public ParameterDefinition Setting => Keys[0].Parameter!;
 
-    public bool HasGoalOfNode => Goals.Exists(goal => goal.IsOfNode);
+    public bool LimitsYearlyLosses => Goals.Exists(goal => goal.Measure == Measure.YearlyLosses);
+
+    /// <summary>Whether a goal cannot be judged on lone volumes.</summary>
+    public bool NeedsNodes => Goals.Exists(goal => goal.IsOfNode) || LimitsYearlyLosses;
 
     /// <summary>
     /// Whether one value must serve all classes of a fleet, because the key or a goal concerns whole nodes. A fact about volumes, such as
     /// their writes, is always asked of each class.
     /// </summary>
-    public bool IsOfAllClasses => NodeParameters.All.Contains(Setting) || (HasGoalOfNode && !_facts.Contains(Setting));
+    public bool IsOfAllClasses => NodeParameters.All.Contains(Setting) || (NeedsNodes && !_facts.Contains(Setting));
 
     /// <summary>The smallest share that a goal allows, other than 0. It is 1 if there is none.</summary>
     public double RarestShare => Goals.Select(goal => goal.AllowedShare).Where(share => share > 0).Append(1).Min();

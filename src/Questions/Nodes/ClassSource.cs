@@ -18,23 +18,22 @@ internal sealed class ClassSource
 
     public NodeWeather WeatherOf(long scenario) => new(_weather, scenario);
 
-    /// <summary>A volume's draws depend on its place among the node's, so adding volumes leaves the earlier ones as they are.</summary>
-    public void AddVolumes(List<VolumeScenario> volumes, int count, VolumeGroup group, NodeWeather weather, long firstNumber)
+    public bool HasAuto(AutoRule rule) => _volumes[0].AutoRules.Contains(rule);
+
+    /// <summary>Draws the volume with a number. If a file lists the volumes, <paramref name="place"/> picks one of them.</summary>
+    public VolumeScenario VolumeOf(long number, int place, VolumeGroup group, NodeWeather weather)
     {
         Span<Fault> unusedFaults = stackalloc Fault[ScenarioSource.TimelineCapacity];
         Span<double> unusedValues = stackalloc double[ParameterSpace.Slots];
-        for (var index = 0; index < count; index++)
+        var source = _volumes[place % _volumes.Length];
+        source.Draws.Draw(number, out var parameters, unusedFaults, unusedValues, out _);
+        weather.Adapt(ref parameters, source.AutoRules);
+        return new(in parameters, weather.FaultsOf(group.Role, parameters.WriteRatePerS), group)
         {
-            var source = _volumes[index % _volumes.Length];
-            source.Draws.Draw(firstNumber + volumes.Count, out var parameters, unusedFaults, unusedValues, out _);
-            weather.Adapt(ref parameters, source.AutoRules);
-            volumes.Add(new(in parameters, weather.FaultsOf(group.Role, parameters.WriteRatePerS), group)
-            {
-                Weather = weather.SummaryOf(group.Role),
-                HasAutoHorizon = source.AutoRules.Contains(AutoRule.Horizon),
-                HasAutoReservation = source.AutoRules.Contains(AutoRule.ReservationTtl),
-            });
-        }
+            Weather = weather.SummaryOf(group.Role),
+            HasAutoHorizon = source.AutoRules.Contains(AutoRule.Horizon),
+            HasAutoReservation = source.AutoRules.Contains(AutoRule.ReservationTtl),
+        };
     }
 
     /// <summary>Consecutive scenarios of an even sampling would make all nodes alike, so the draws are random.</summary>

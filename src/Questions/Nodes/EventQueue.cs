@@ -5,8 +5,8 @@ internal sealed class EventQueue(VolumeTrial[] volumes)
 {
     private const int _leastToClean = 32;
 
-    private readonly PriorityQueue<int, (double AtS, int Number)> _heap = new();
-    private readonly List<(int Number, (double AtS, int Number) Entry)> _current = [];
+    private readonly PriorityQueue<int, Entry> _heap = new();
+    private readonly List<(int Number, Entry Entry)> _current = [];
 
     /// <summary>The size of the heap at which its outdated entries are dropped. That is cheaper than to skip each.</summary>
     private int _cleanAt = _leastToClean;
@@ -30,7 +30,7 @@ internal sealed class EventQueue(VolumeTrial[] volumes)
     /// <summary>To be called when a volume's next event has moved.</summary>
     public void Add(VolumeTrial volume)
     {
-        _heap.Enqueue(volume.Number, (volume.NextEventS, volume.Number));
+        _heap.Enqueue(volume.Number, new(volume.NextEventS, volume.Number));
         if (_heap.Count > _cleanAt)
         {
             DropOutdated();
@@ -53,5 +53,11 @@ internal sealed class EventQueue(VolumeTrial[] volumes)
         _cleanAt = _leastToClean + (2 * _current.Count);
     }
 
-    private bool IsCurrent((double AtS, int Number) entry) => volumes[entry.Number].NextEventS == entry.AtS;
+    private bool IsCurrent(Entry entry) => volumes[entry.Number].NextEventS == entry.AtS;
+
+    /// <summary>A tuple would do, but comparing those takes a tenth of a node's time.</summary>
+    private readonly record struct Entry(double AtS, int Number) : IComparable<Entry>
+    {
+        public int CompareTo(Entry other) => AtS < other.AtS ? -1 : AtS > other.AtS ? 1 : Number - other.Number;
+    }
 }

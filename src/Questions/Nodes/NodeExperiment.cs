@@ -3,8 +3,8 @@ using WalSweep.Analysis.Measures;
 
 namespace WalSweep.Questions.Nodes;
 
-/// <summary>The trials of one group's volumes in a batch of scenarios: on their nodes, and the same volumes each on its own.</summary>
-internal sealed record GroupBatch(int Volumes, Tally OnNode, Tally Alone);
+/// <summary>The trials of one group's volumes in a batch of scenarios: on their nodes, each on its own, and a few samples.</summary>
+internal sealed record GroupBatch(int Volumes, Tally OnNode, Tally Alone, List<RecoverySample> Samples);
 
 /// <summary>Consecutive scenarios of a node, with the measures of its volumes.</summary>
 /// <param name="Nodes">How each node came back.</param>
@@ -24,6 +24,9 @@ internal sealed record NodeSample(NodeResult Nodes, Dictionary<VolumeGroup, Grou
 /// <param name="lab">Its threads and its cancellation.</param>
 internal sealed class NodeExperiment(NodeSource source, VolumeOrder order, IReadOnlyList<Measure> measures, Lab lab)
 {
+    /// <summary>The samples that are kept of each group on a node.</summary>
+    private const int _mostSamples = 16;
+
     /// <summary>With <paramref name="needed"/>, every node has a volume of that group, however rare it is.</summary>
     public NodeSample Simulate(long start, int scenarios, VolumeGroup? needed = null)
     {
@@ -49,38 +52,37 @@ internal sealed class NodeExperiment(NodeSource source, VolumeOrder order, IRead
     {
         var (bandwidthBytesPerS, schedule) = (source.ValueOf(NodeParameters.Bandwidth), Schedule.Of(source, order));
         var outcomes = new NodeOutcome[count];
-        Dictionary<VolumeGroup, (List<TrialRecord> OnNode, List<TrialRecord> Alone)> records = [];
-        var state = new TrialState();
+        Dictionary<VolumeGroup, GroupBatch> groups = [];
+        var (state, block, held) = (new TrialState(), new SimulatedBlock(), new FinishedTrial());
+        void AddTo(Tally tally, IEnumerable<TrialRecord> records)
+        {
+            foreach (var filled in block.FilledWith(records.Select(record => held.Hold(in record))))
+            {
+                tally.Add(filled);
+            }
+        }
+
         for (var index = 0; index < count; index++)
         {
             var trial = new NodeTrial(source.Version, source.Draw(start + index, needed), bandwidthBytesPerS, schedule);
             outcomes[index] = trial.Run(lab.Stop);
-            foreach (var volume in trial.Volumes)
+            foreach (var (group, volumes) in trial.Volumes.GroupBy(volume => volume.Drawn.Group, (group, some) => (group, some.ToArray())))
             {
-                if (!records.TryGetValue(volume.Drawn.Group, out var ofGroup))
-                {
-                    records[volume.Drawn.Group] = ofGroup = ([], []);
-                }
-
-                ofGroup.OnNode.Add(volume.Record);
-                ofGroup.Alone.Add(volume.Drawn.SimulateBaseline(source.Version, ref state));
+                var sums = groups.GetValueOrDefault(group) ?? new(Volumes: 0, new(measures), new(measures), Samples: []);
+                groups[group] = sums with { Volumes = sums.Volumes + volumes.Length };
+                AddTo(sums.OnNode, volumes.Select(volume => volume.Record));
+                AddTo(sums.Alone, volumes.Select(volume => volume.Drawn.SimulateBaseline(source.Version, ref state)));
+                sums.Samples.AddRange(EvenlyFrom(volumes).Select(trial.SampleOf));
             }
         }
 
-        var block = new SimulatedBlock();
-        GroupBatch Sum(List<TrialRecord> onNode, List<TrialRecord> alone) =>
-            new(onNode.Count, TallyOf(onNode, block), TallyOf(alone, block));
-        return (outcomes, records.ToDictionary(group => group.Key, group => Sum(group.Value.OnNode, group.Value.Alone)));
+        return (outcomes, groups);
     }
 
-    private Tally TallyOf(List<TrialRecord> records, SimulatedBlock reused)
+    /// <summary>Earlier arrivals wait less, so the kept ones are spread over all.</summary>
+    private static IEnumerable<VolumeTrial> EvenlyFrom(VolumeTrial[] volumes)
     {
-        var (tally, trial) = (new Tally(measures), new FinishedTrial());
-        foreach (var block in reused.FilledWith(records.Select(record => trial.Hold(in record))))
-        {
-            tally.Add(block);
-        }
-
-        return tally;
+        var kept = Math.Min(_mostSamples, volumes.Length);
+        return Enumerable.Range(0, kept).Select(place => volumes[(int)((place + 0.5) * volumes.Length / kept)]);
     }
 }

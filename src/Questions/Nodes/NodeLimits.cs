@@ -9,7 +9,8 @@ internal sealed class NodeLimits
     private readonly double _bandwidthBytesPerS;
     private readonly double _horizonS;
 
-    public NodeLimits(NodeScenario scenario, double bandwidthBytesPerS, Schedule schedule)
+    /// <summary><paramref name="fitting"/> gets the volumes whose live writes the link can carry. Any other never comes back.</summary>
+    public NodeLimits(NodeScenario scenario, double bandwidthBytesPerS, Schedule schedule, List<int> fitting)
     {
         _bandwidthBytesPerS = bandwidthBytesPerS;
         var (spareBytesPerS, bytes, turnsS) = (bandwidthBytesPerS, 0.0, 0.0);
@@ -17,7 +18,7 @@ internal sealed class NodeLimits
         {
             if (volume.WritesBytesPerS < spareBytesPerS)
             {
-                Fitting.Add(number);
+                fitting.Add(number);
                 spareBytesPerS -= volume.WritesBytesPerS;
                 bytes += volume.Parameters.VolumeBytes;
                 turnsS += TurnDurationS(in volume.Parameters);
@@ -26,11 +27,12 @@ internal sealed class NodeLimits
 
         var workS = (bytes / spareBytesPerS) + (turnsS / Math.Min(schedule.AtOnce, schedule.CopiesAtOnce));
         _horizonS = scenario.BackS + Math.Min(_horizonMargin * workS, RecoveryParameters.Horizon.Max);
-        CopyBytesPerS = spareBytesPerS / Math.Clamp(Fitting.Count, 1, schedule.AtOnce);
+        SpareBytesPerS = spareBytesPerS;
+        CopyBytesPerS = spareBytesPerS / Math.Clamp(fitting.Count, 1, schedule.AtOnce);
     }
 
-    /// <summary>The numbers of the volumes whose live writes the link can carry. Any other never comes back.</summary>
-    public List<int> Fitting { get; } = [];
+    /// <summary>What the live writes leave of the link.</summary>
+    public double SpareBytesPerS { get; }
 
     /// <summary>What the link would give a copy if as many ran as the schedule lets volumes recover.</summary>
     public double CopyBytesPerS { get; }

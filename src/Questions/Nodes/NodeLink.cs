@@ -62,6 +62,10 @@ internal sealed class NodeLink(double bandwidthBytesPerS)
     /// <summary>Whether no backlog or copy uses it.</summary>
     public bool IsFree => _users.Count == 0;
 
+    /// <summary>The mean share of the users that want more than they get; +∞ if there are none.</summary>
+    public double HeldBackShareBytesPerS =>
+        _heldBack == 0 ? double.PositiveInfinity : Math.Max(_leastShareBytesPerS, _heldBackBytesPerS / _heldBack);
+
     private double SpareBytesPerS => Math.Max(bandwidthBytesPerS - _liveBytesPerS, _leastShareBytesPerS * _users.Count);
 
     /// <summary>Takes note that a volume's use is no longer what it was.</summary>

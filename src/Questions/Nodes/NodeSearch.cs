@@ -1,5 +1,4 @@
 using WalSweep.Analysis.Experiments;
-using WalSweep.Analysis.Measures;
 using WalSweep.Questions.Goals;
 
 namespace WalSweep.Questions.Nodes;
@@ -32,14 +31,5 @@ internal static class NodeSearch
             simulate(new(asked.Start, (double)asked.Count / scenarios), values);
         var trials = new GoalTrials(sweep, question, scenarios, lab, Simulate) { Allows = allows };
         return new GoalSearch(trials, question.Setting, question.Conditions).Run();
-    }
-
-    /// <exception cref="ConfigException">A goal limits lost writes.</exception>
-    public static void RequireNoLosses(GoalQuestion question)
-    {
-        if (question.Goals.Exists(goal => goal.Measure == Measure.Lost))
-        {
-            throw Goal.Refusal("writes are mostly lost when faults overlap, and a node's incidents never do. Use walsweep check");
-        }
     }
 }

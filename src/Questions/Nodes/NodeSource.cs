@@ -45,6 +45,8 @@ internal sealed class NodeSource
 
     private ulong Seed => _classes[0].Config.Seed;
 
+    public ClassSource SourceOf(VolumeGroup group) => _sources[group.Class];
+
     public double ValueOf(ParameterDefinition setting) => NodeParameters.ValueIn(_classes[0].Config.Specs, setting);
 
     /// <summary>Why no node could ever be whole; null if the link has room for the writes of an average node.</summary>
@@ -68,7 +70,7 @@ internal sealed class NodeSource
     /// <summary>With <paramref name="needed"/>, the node has at least one volume of that group.</summary>
     public NodeScenario Draw(long scenario, VolumeGroup? needed = null)
     {
-        List<VolumeScenario> volumes = [];
+        List<VolumeScenario> volumes = [with(capacity: (int)MeanVolumes + _classes.Count)];
         var (downS, backS) = (double.PositiveInfinity, 0.0);
         foreach (var (index, source) in _sources.Index())
         {
@@ -78,7 +80,11 @@ internal sealed class NodeSource
             foreach (var (group, count) in CountsOf(index, scenario))
             {
                 var wanted = group == needed ? Math.Max(1, count) : count;
-                source.AddVolumes(volumes, wanted, group, weather, scenario * NodeParameters.MostVolumes);
+                for (var place = 0; place < wanted; place++)
+                {
+                    // A volume's draws depend on its place among the node's, so adding volumes leaves the earlier ones as they are.
+                    volumes.Add(source.VolumeOf((scenario * NodeParameters.MostVolumes) + volumes.Count, place, group, weather));
+                }
             }
         }
 

@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace WalSweep.Questions.Nodes;
 
 /// <summary>How a node came back.</summary>
@@ -34,18 +36,23 @@ internal sealed class NodeTrial
     private readonly ProtocolVersion _version;
     private readonly NodeScenario _scenario;
     private readonly Schedule _schedule;
+    private readonly List<int> _fitting = [];
     private readonly NodeLimits _limits;
     private readonly NodeLink _link;
+    private readonly LinkHistory _shares;
     private readonly EventQueue _events;
     private readonly TurnQueue _turns;
     private readonly CopyPermits _permits;
     private readonly PriorityQueue<VolumeTrial, (double ShareBytesPerS, int Number)> _refused = new();
 
+    /// <summary>No volume could use more. Without this limit, a moment with a free link would outweigh a long crowded time.</summary>
+    private readonly double _mostShareBytesPerS;
+
     /// <summary>A refused volume that has been offered more, and awaits the answer. The others wait for that.</summary>
     private VolumeTrial? _askingAgain;
 
     private int _inTurn;
-    private double _nowS, _idleS;
+    private double _nowS, _idleS, _lastPermitS;
     private TrialState _forecast;
 
     public NodeTrial(
@@ -54,7 +61,9 @@ internal sealed class NodeTrial
         _version = version;
         _scenario = scenario;
         _schedule = schedule.For(scenario.Volumes.Length);
-        _limits = new(scenario, bandwidthBytesPerS, _schedule);
+        _limits = new(scenario, bandwidthBytesPerS, _schedule, _fitting);
+        _shares = new() { SpareBytesPerS = _limits.SpareBytesPerS };
+        _mostShareBytesPerS = Math.Min(_limits.SpareBytesPerS, scenario.Volumes.Select(one => one.FastestBytesPerS).Append(0).Max());
         _link = new(bandwidthBytesPerS);
         _permits = new(_schedule);
         VolumeTrial Create(VolumeScenario drawn, int number) =>
@@ -62,7 +71,7 @@ internal sealed class NodeTrial
         Volumes = [.. scenario.Volumes.Select(Create)];
         _events = new(Volumes);
         var looksAhead = _schedule is { Order: VolumeOrder.CatchupsFirst, AtOnce: < double.PositiveInfinity };
-        _turns = new(_limits.Fitting.Select(number => Volumes[number]), looksAhead ? WouldCatchUp : null);
+        _turns = new(_fitting.Select(number => Volumes[number]), looksAhead ? WouldCatchUp : null);
     }
 
     public VolumeTrial[] Volumes { get; }
@@ -89,6 +98,14 @@ internal sealed class NodeTrial
         }
     }
 
+    /// <summary>After <see cref="Run"/>. A volume that needed no copy would have joined the end of the queue for one.</summary>
+    public RecoverySample SampleOf(VolumeTrial volume)
+    {
+        var (drawn, waitS) = (volume.Drawn, volume.TurnS - _scenario.BackS);
+        var copyWaitS = Math.Max(0, (volume.PermittedS ?? _lastPermitS) - _scenario.BackS);
+        return new(drawn.Weather.FirstOutageS, drawn.WritesBytesPerS, waitS, copyWaitS, _limits, _shares);
+    }
+
     private NodeOutcome Simulate(CancellationToken stop)
     {
         _nowS = _scenario.BackS;
@@ -101,10 +118,10 @@ internal sealed class NodeTrial
         }
         while (TryMoveToNextEvent());
 
-        foreach (var number in Enumerable.Range(0, Volumes.Length).Except(_limits.Fitting))
+        foreach (var volume in Volumes.Where(volume => _fitting.BinarySearch(volume.Number) < 0))
         {
-            Begin(Volumes[number], turnS: double.PositiveInfinity);
-            SpareTrials.Push(Volumes[number].Finish(_nowS, _scenario.BackS));
+            Begin(volume, turnS: double.PositiveInfinity);
+            SpareTrials.Push(volume.Finish(_nowS, _scenario.BackS));
         }
 
         return Summarise();
@@ -119,6 +136,11 @@ internal sealed class NodeTrial
 
         _idleS += _link.IsFree && _turns.Count + _permits.Waiting > 0 ? nextS - _nowS : 0;
         _nowS = nextS;
+        if (double.IsFinite(_link.BandwidthBytesPerS) && _nowS - _scenario.BackS > _shares.EndS)
+        {
+            _shares.Extend(_nowS - _scenario.BackS, Math.Min(_mostShareBytesPerS, _link.HeldBackShareBytesPerS));
+        }
+
         return true;
     }
 
@@ -155,6 +177,8 @@ internal sealed class NodeTrial
             return false;
         }
 
+        volume.PermittedS ??= _nowS;
+        _lastPermitS = _nowS;
         Continue(volume, _link.OfferTo(volume));
         return true;
     }
@@ -202,6 +226,7 @@ internal sealed class NodeTrial
     private void Begin(VolumeTrial volume, double turnS) =>
         volume.Begin(SpareTrials.TryPop(out var trial) ? trial : new(), _version, _limits, turnS);
 
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void Continue(VolumeTrial volume, double shareBytesPerS)
     {
         var (useBefore, nextBeforeS) = (volume.Use, volume.NextEventS);

@@ -1,6 +1,9 @@
+using System.Runtime.CompilerServices;
+
 namespace WalSweep.Questions.Nodes;
 
 /// <summary>Turns a volume's share of the link into the rates of its trial, and tells what the trial then puts on the link.</summary>
+/// <remarks>Precompiled code calls even the engine's smallest getters, so the methods that run for each event are compiled anew.</remarks>
 internal readonly struct VolumeRates
 {
     /// <summary>Extra event budget per rate change, which is an event itself and can trigger new decisions.</summary>
@@ -39,6 +42,7 @@ internal readonly struct VolumeRates
 
     /// <summary>Writes the faults that give the trial the rates of a share, unless it has those.</summary>
     /// <returns>How many it wrote: at most two.</returns>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public int WriteChanges(ref TrialState state, double nowS, double shareBytesPerS, Span<Fault> faults)
     {
         static bool Differs(double rate, double setRate, bool isUnused) =>
@@ -65,6 +69,7 @@ internal readonly struct VolumeRates
         return count;
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public LinkUse UseIn(in TrialState state, double shareBytesPerS)
     {
         ref readonly var parameters = ref state.Parameters;
@@ -111,6 +116,7 @@ internal readonly struct VolumeRates
         Math.Min(_ownReplayPerS, ReplicasSharingReplay(in state) * (state.ClientsPerS + (shareBytesPerS / state.Parameters.EntryBytes)));
 
     /// <summary>Under "rebuild_tail": "shared", the rate of a copy includes the live writes.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private double CopyBytesPerS(in TrialState state, double shareBytesPerS)
     {
         ref readonly var replica = ref state.Replicas[_node];

@@ -25,6 +25,9 @@ internal sealed class VolumeScenario(in ScenarioParameters parameters, Fault[] f
 
     public double WritesBytesPerS => _parameters.WriteRatePerS * _parameters.EntryBytes;
 
+    /// <summary>The higher of its rates for a replay and for a copy.</summary>
+    public double FastestBytesPerS => Math.Max(_parameters.CatchupRatePerS * _parameters.EntryBytes, _parameters.RebuildRateBytesPerS);
+
     public static bool EndsOutage(in Fault fault) =>
         fault.Kind is FaultKind.LinkUp or FaultKind.IsolationEnd or FaultKind.RestartSameAddress or FaultKind.RestartNewAddress;
 
@@ -32,9 +35,12 @@ internal sealed class VolumeScenario(in ScenarioParameters parameters, Fault[] f
     /// Its faults if its outage lasts until its turn. With +∞, the outage never ends. Replicas that have the same outage on other nodes
     /// wait as long.
     /// </summary>
-    public Fault[] TimelineWith(double turnS)
+    public Fault[] TimelineWith(double turnS) =>
+        TimelineWith(faults, Array.Find(faults, fault => fault.Node == Node && EndsOutage(in fault)).TimeS, turnS);
+
+    /// <summary>The same for any faults whose outage ends at <paramref name="backS"/>.</summary>
+    public static Fault[] TimelineWith(Fault[] faults, double backS, double turnS)
     {
-        var backS = Array.Find(faults, fault => fault.Node == Node && EndsOutage(in fault)).TimeS;
         if (backS == turnS)
         {
             return faults;

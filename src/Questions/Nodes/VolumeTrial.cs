@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace WalSweep.Questions.Nodes;
 
 /// <summary>A volume's use of the link, from a time on.</summary>
@@ -12,7 +14,7 @@ internal readonly record struct VolumeStep(double AtS, LinkUse Use);
 internal sealed class VolumeTrial(int number, VolumeScenario drawn)
 {
     /// <summary>New rates can change a decision, and that can call for new rates. This ends a protocol that never settles.</summary>
-    private const int _mostChangesAtOnce = 8;
+    public const int MostChangesAtOnce = 8;
 
     /// <summary>A change of each rate, and the faults that are due at one moment.</summary>
     [ThreadStatic]
@@ -54,6 +56,9 @@ internal sealed class VolumeTrial(int number, VolumeScenario drawn)
     public bool HasTurn { get; set; }
 
     public CopyPermit Permit { get; set; }
+
+    /// <summary>When it first got a permit to copy; null if it never did.</summary>
+    public double? PermittedS { get; set; }
 
     public bool IsRunning => _trial is not null;
 
@@ -111,12 +116,13 @@ internal sealed class VolumeTrial(int number, VolumeScenario drawn)
     }
 
     /// <summary>Applies all its events up to now, with a share of the link for its backlog or its copy.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public void Continue(double nowS, double shareBytesPerS)
     {
         var trial = _trial!;
         var due = TakeFaultsUpTo(nowS);
         Span<Fault> faults = _faultsOfStep ??= new Fault[2 + ScenarioSource.TimelineCapacity];
-        for (var change = 0; change < _mostChangesAtOnce && !trial.IsOver; change++)
+        for (var change = 0; change < MostChangesAtOnce && !trial.IsOver; change++)
         {
             var count = _rates.WriteChanges(ref State, nowS, shareBytesPerS, faults);
             var lacksPermit = Permit is CopyPermit.Lacking or CopyPermit.Requested;

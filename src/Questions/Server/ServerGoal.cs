@@ -23,7 +23,11 @@ internal sealed record ServerGoal(GoalQuestion Question, List<NodeGoal> Rows, Pr
     /// <exception cref="OperationCanceledException">Cancellation was requested.</exception>
     public static ServerGoal Run(ServerSetup setup, GoalQuestion question, Lab lab)
     {
-        NodeSearch.RequireNoLosses(question);
+        if (question.LimitsYearlyLosses)
+        {
+            throw Goal.Refusal("writes are mostly lost when incidents overlap, and a server has only one. Use walsweep fleet");
+        }
+
         if (question.Goals.Exists(goal => goal.Measure == Measure.RollingTime))
         {
             throw Goal.Refusal($"{Measure.RollingTime.Key} is about all nodes. Use walsweep fleet");

@@ -22,7 +22,11 @@ internal sealed record Incident(string Name, double PerYear, Dictionary<Paramete
 }
 
 /// <summary>One incident on one role of one class, as a sweep. The whole class has it <paramref name="PerYear"/> times a year.</summary>
-internal sealed record FleetExperiment(VolumeClass Class, Incident Incident, FleetRole Role, SweepConfig Config, double PerYear);
+internal sealed record FleetExperiment(VolumeClass Class, Incident Incident, FleetRole Role, SweepConfig Config, double PerYear)
+{
+    /// <summary>The node that it hits, in words.</summary>
+    public string Node => Role == FleetRole.Primary ? "the primary" : "a replica";
+}
 
 /// <summary>A config with a "fleet" block.</summary>
 internal sealed record FleetSpec(List<VolumeClass> Classes, List<Incident> Incidents)

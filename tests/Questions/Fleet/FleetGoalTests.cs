@@ -63,7 +63,8 @@ public sealed class FleetGoalTests
         var (own, shared) = (study.Goals[0].Own, study.Goals[0].Rows.Single(row => row.Condition == "on a shared link"));
         Assert.InRange(own.Search.Edges[0].Number, 10e6, 20e6);
         Assert.InRange(shared.Search.Edges[0].Number, 80e6, 110e6);
-        MessageAssert.Has("If writes share the copy's link, a replica never recovers a further …", FleetText.BesideRebuilds(study)[1]);
+        MessageAssert.Has(
+            "If writes share the copy's link, a replica never recovers a further …", string.Join('\n', FleetText.BesideRebuilds(study)));
     }
 
     [Fact]

@@ -96,7 +96,8 @@ public sealed class FleetVerbTests : IDisposable
     [InlineData("Give the size itself", "--set", "entry_bytes=x2")]
     [InlineData("change it with --set", "--compare", "order=arrival,catchups_first")]
     [InlineData("a class has no outage", "--set", "db.outage=x2")]
-    [InlineData("Use walsweep check", "--compare", "retention_bytes", "--goal", "lost_writes=0")]
+    [InlineData("expected a limit as in \"lost_writes<0.01/year\"", "--compare", "retention_bytes", "--goal", "lost_writes<1%")]
+    [InlineData("Allow more than once in 1 billion years", "--compare", "retention_bytes", "--goal", "lost_writes=0")]
     public void A_wrong_option_is_refused(string message, params string[] options) =>
         MessageAssert.Has(message, Fleet(ExitCode.Usage, _config, options).Errors);
 
@@ -142,7 +143,8 @@ public sealed class FleetVerbTests : IDisposable
             Assert.Contains($"<code>{row["command"]}</code>", File.ReadAllText(_folder["out/index.html"]), StringComparison.Ordinal);
             TestCli.Expect(ExitCode.Done, [.. row["command"].Split(' ')[1..], "--no-report", "--out", _folder[$"{index}"]]);
             var trials = StoredRows.Of(_folder[$"{index}"], ["rebuilds", "transferred_bytes"]);
-            Assert.Equal(row.Number("rebuilds_per_year"), row.Number("cases_per_year") * trials.Average(one => one.Number("rebuilds")), 9);
+            var withoutOverlaps = row.Number("cases_per_year") * trials.Average(one => one.Number("rebuilds"));
+            Assert.Equal(withoutOverlaps, row.Number("rebuilds_per_year"), tolerance: 1e-3 * row.Number("cases_per_year"));
             Assert.Equal(row.Number("sent_bytes_mean"), trials.Average(one => one.Number("transferred_bytes")), tolerance: 1);
         }
     }

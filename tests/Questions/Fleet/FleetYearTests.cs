@@ -67,15 +67,14 @@ public sealed class FleetYearTests
     }
 
     [Fact]
-    public void Lost_writes_get_a_column_only_if_there_are_any_and_the_line_on_safety_follows_the_durability()
+    public void A_single_incidents_loss_counts_once_and_the_line_on_safety_follows_the_durability()
     {
         const string DeadDisk = """ "outage": "1h", "outage_disk_loss_probability": 1 """;
         var (safe, risky) = (FleetRun.Of(Simple(DeadDisk)), FleetRun.Of(Simple(DeadDisk, "durability=best_effort", "latency=20ms")));
-        Assert.DoesNotContain(FleetTables.Year(safe).Columns, column => column.Heading == "lose writes");
         Assert.Contains("Are acknowledged writes safe? V2: yes, unless a disk dies.", FleetNotes.Of(safe));
 
         // The disk of each of the ten primaries dies every other year.
-        Assert.Contains(FleetTables.Year(risky).Columns, column => column.Heading == "lose writes");
+        Assert.Equal("5 a year", RiskText.Of(risky)!.Table().Rows[0].Cells[1].Text);
         Assert.Equal(5, risky.Years[0].Sum(Measure.Lost), tolerance: 0.05);
         Assert.Contains("Are acknowledged writes safe? V2: no.", FleetNotes.Of(risky));
     }

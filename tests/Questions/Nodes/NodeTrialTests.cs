@@ -49,7 +49,7 @@ public sealed class NodeTrialTests
             "parameters": { "volume_bytes": "200GiB", "write_rate": "1MiB/s", "reservation_ttl": "{{limit}}" }
             """).Draw(0);
 
-        var limits = new NodeLimits(scenario, 52 << 20, new(VolumeOrder.Arrival, atOnce));
+        var limits = new NodeLimits(scenario, 52 << 20, new(VolumeOrder.Arrival, atOnce), fitting: []);
 
         Assert.Equal(limitS, limits.ParametersOf(scenario.Volumes[0]).ReservationTtlS);
     }

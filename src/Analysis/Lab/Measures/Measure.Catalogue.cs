@@ -78,6 +78,13 @@ internal sealed partial record Measure
     /// <summary>The measures of a whole node. Each works in the <c>--goal</c> of <c>fleet</c> and <c>server</c>.</summary>
     internal static IReadOnlyList<Measure> OfNodes { get; } = [MeanWhole, WholeP99, RollingTime];
 
+    /// <summary>The volume ends without a primary, whether or not a node has every acknowledged write.</summary>
+    internal static readonly Measure NeedsOperator = Share("needs_operator", "needs an operator", EndsAs(Ending.Unavailable));
+
+    /// <summary>How many of a fleet's volumes have <see cref="Lost"/> in a year. No single trial has this rate.</summary>
+    internal static readonly Measure YearlyLosses =
+        new("losses_per_year", "losses of writes", Statistic.Mean, Maps.AxisUnit.None, Value: null);
+
     internal static readonly Measure MedianRecovery = Time("recovery_median", "median recovery", SlowestS, Statistic.Median);
 
     /// <summary>The mean recovery in the scenarios in which every replica recovers.</summary>

@@ -118,6 +118,7 @@ internal sealed partial record Measure(string Key, string Heading, Statistic Sta
     {
         AxisUnit.Seconds => double.IsPositiveInfinity(shown) ? NumberText.Never : NumberText.CountedDuration(shown),
         AxisUnit.Bytes => NumberText.Bytes(shown),
+        _ when Key == YearlyLosses.Key => YearlyRate.Of(shown),
         _ when IsMoreBetter => NumberText.Percent(shown),
         _ => shown == 0 ? "none" : NumberText.RarePercent(shown),
     };
