@@ -15,6 +15,7 @@ return args switch
     [SearchSpeed.Verb] => SearchSpeed.Run(),
     [CommandProfiles.Verb] => CommandProfiles.Run(),
     [Precision.Verb] => Precision.Run(),
+    [RareLosses.Verb] => RareLosses.Run(),
     [MixSpeed.Verb] => MixSpeed.Run(),
     [PlotSpeed.Verb, var folder] => PlotSpeed.Run(folder),
     _ => Tables.Run(args),
