@@ -20,6 +20,7 @@ internal static class CommandProfiles
         ["diff"] = ["diff", "results/regions", "v1_5", "v2"],
         ["replay"] = ["replay", "results/regions", "--scenario", "1"],
         ["fleet"] = ["fleet", "my-fleet", "--compare", "retention_bytes", "--goal", "no_rebuild>=99%", "--only", "db,deploy,reboot"],
+        ["fleet-year"] = ["fleet", "my-fleet"],
         ["compare"] = ["compare", "brief_disconnect"],
     };
 
