@@ -88,7 +88,7 @@ internal sealed record ChainScenario(string FileName, byte[] Json, ProtocolVersi
         }
         catch (ConfigException)
         {
-            // A file allows less than the engine, such as no share of a full link that is a few bytes a second.
+            // A full link can leave a copy a few bytes a second, and a file allows no such rate.
             return false;
         }
 

@@ -143,6 +143,11 @@ internal sealed record FleetStudy(FleetSpec Fleet, List<FleetYear> Years, List<C
 
         if (first is GoalQuestion search)
         {
+            if (search.LimitsYearlyLosses && fleet.Incidents.TrueForAll(one => one.IsRolling))
+            {
+                throw Goal.Refusal($"{Measure.Lost.Key} needs an incident that is not rolling, because only those can overlap");
+            }
+
             if (search.Goals.Exists(goal => goal.Measure == Measure.RollingTime) && !fleet.Incidents.Exists(one => one.IsRolling))
             {
                 throw Goal.Refusal($"{Measure.RollingTime.Key} needs an incident with \"{FleetSpec.RollingKey}\": true");

@@ -143,7 +143,8 @@ internal static class FleetText
     /// <summary>A note that only some classes get starts with their names.</summary>
     public static List<string> GoalNotes(FleetStudy study)
     {
-        const string OnBounds = "Where too few chains lose writes for a rate, its bound must meet the goal.";
+        const string OnBounds =
+            "Where too few chains lose writes, the table has a bound in place of the rate. A larger --count lowers it.";
         string[] onBounds = study.Question!.LimitsYearlyLosses ? [OnBounds] : [];
         if (study.GoalsOfAll.Count > 0)
         {

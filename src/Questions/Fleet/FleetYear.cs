@@ -50,6 +50,9 @@ internal sealed record FleetYear(List<FleetPart> Parts)
 
     public long Volumes => ByClass.Sum(one => one.Parts[0].Experiment.Class.Volumes);
 
+    /// <summary>A rolling incident waits until the volume is whole, so it takes another kind.</summary>
+    public bool CanOverlap => Parts.Exists(part => !part.Experiment.Incident.IsRolling);
+
     public Measured Rebuilds => Yearly(Measure.MeanRebuilds);
 
     /// <summary>Whether replicas that never recover are worth naming. Some long chain strands one under nearly any version.</summary>
@@ -94,9 +97,18 @@ internal sealed record FleetYear(List<FleetPart> Parts)
     /// <summary>How often volumes have a harm. One that was never seen, or that is rarer than is worth saying, gets only a bound.</summary>
     public Measured RiskOf(RareHarm harm)
     {
-        var risk = Sum(harm.Measure) > 0 ? Yearly(harm.Measure) : new(0, new(0, Chains?.UnseenPerYear ?? 0));
+        var risk = Yearly(harm.Measure);
+        if (IsVague(harm) && CanOverlap)
+        {
+            // A few light chains must not give a better bound than none at all.
+            risk = risk with { Interval = new(0, Math.Max(risk.Value > 0 ? risk.Interval.High : 0, Chains?.UnseenPerYear ?? 0)) };
+        }
+
         return risk.Value < YearlyRate.Least ? new(0, new(0, Math.Max(YearlyRate.Least, risk.Interval.High))) : risk;
     }
+
+    /// <summary>Whether too few trials had a harm to give its rate.</summary>
+    public bool IsVague(RareHarm harm) => Sum(harm.Measure) == 0 || YearlyRate.IsBound(Yearly(harm.Measure));
 
     /// <summary>The half width of the 95 % interval of what overlaps add to a sum.</summary>
     public double ErrorOfOverlaps(Measure measure) => _errorsIn95 * Math.Sqrt(Parts.Sum(part => part.AdditionTo(measure).Variance));

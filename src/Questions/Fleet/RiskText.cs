@@ -43,7 +43,7 @@ internal sealed class RiskText(FleetStudy study)
     /// <summary>What follows the table, a line each.</summary>
     public List<string> Notes =>
     [
-        $"{OnAssumptions} They count volumes, so an event that hits ten counts ten times.",
+        $"{OnAssumptions} Each counts volumes, so an event that hits ten counts ten times.",
         .. OnCost.Select(_ => _onOperator), .. OnOverrun, .. OnBounds, .. Explained.Select(one => OnChain(one.Year, one.Harm)),
     ];
 
@@ -79,7 +79,11 @@ internal sealed class RiskText(FleetStudy study)
         ? [$"{DisplayText.Capital(Under(slow))}, the year has more rolling incidents than it has room for, and all are counted."]
         : [];
 
-    private IEnumerable<string> OnBounds =>
+    private IEnumerable<string> OnBounds => study.Years[0].CanOverlap
+        ? OnUnseenHarms
+        : ["Rolling incidents never overlap, so a bound is only what the sample of single incidents could have missed."];
+
+    private IEnumerable<string> OnUnseenHarms =>
         from harm in RareHarm.All
         let unseen = study.Years.FindAll(year => year.Chains is not null && year.Sum(harm.Measure) == 0)
         where unseen.Count > 0
@@ -115,7 +119,7 @@ internal sealed class RiskText(FleetStudy study)
             ReportCell.Of(Probability(year.RiskOf(RareHarm.Loss), year.Volumes)));
         if (study.Fleet.Classes.Count > 1)
         {
-            columns.Add("riskiest", "one of the riskiest class", year => ReportCell.Of(OfRiskiestClass(year)));
+            columns.Add("riskiest", "a volume of the riskiest class", year => ReportCell.Of(OfRiskiestClass(year)));
         }
 
         return columns.Of("nines", "The risk of one volume", study.Years, year => year.Version.Name) with { IsOfPageOnly = true };

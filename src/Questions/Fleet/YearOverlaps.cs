@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
+using WalSweep.Analysis.Statistics;
 using WalSweep.Questions.Chains;
 
 namespace WalSweep.Questions.Fleet;
@@ -7,7 +8,7 @@ namespace WalSweep.Questions.Fleet;
 /// <summary>Adds to a year what happens if an incident hits a volume that is not yet whole.</summary>
 internal static class YearOverlaps
 {
-    /// <summary>Each round after the first doubles the chains. A harm that no chain has done yet gets a third round.</summary>
+    /// <summary>Each round after the first doubles the chains. A harm that hardly any chain has done gets a third round.</summary>
     private const int _leastRounds = 2, _roundsWithoutCase = 3, _mostRounds = 4;
 
     private const int _mostInFirstRound = 1 << 17;
@@ -25,8 +26,7 @@ internal static class YearOverlaps
     /// <param name="lab">Its threads and its cancellation.</param>
     public static FleetYear AddTo(FleetYear year, int firstRound, long start, Lab lab)
     {
-        var canOverlap = year.Parts.Exists(part => !part.Experiment.Incident.IsRolling);
-        var hasNothingToShow = !canOverlap && RareHarm.All.All(harm => IsUnseen(year, harm));
+        var hasNothingToShow = !year.CanOverlap && RareHarm.All.All(harm => year.Sum(harm.Measure) == 0);
         var whole = hasNothingToShow ? year : WithChains(year, Math.Min(firstRound, _mostInFirstRound), start, lab);
         return whole with { Parts = whole.Parts.ConvertAll(part => part with { Crowding = null }) };
     }
@@ -45,15 +45,13 @@ internal static class YearOverlaps
         {
             experiment.AddRound(round == 1 ? firstRound : (int)sums.Chains);
             var whole = year with { Parts = [.. year.Parts.Zip(sums.Additions(), (part, added) => part with { Additions = added })] };
-            var leastRounds = RareHarm.All.Any(harm => IsUnseen(whole, harm)) ? _roundsWithoutCase : _leastRounds;
+            var leastRounds = RareHarm.All.Any(whole.IsVague) ? _roundsWithoutCase : _leastRounds;
             if (round == _mostRounds || (round >= leastRounds && IsPrecise(whole)))
             {
                 return whole with { Chains = sums.Summary() };
             }
         }
     }
-
-    private static bool IsUnseen(FleetYear year, RareHarm harm) => year.Sum(harm.Measure) == 0;
 
     /// <summary>More chains help only a printed sum whose error comes from them.</summary>
     private static bool IsPrecise(FleetYear year)

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using WalSweep.Analysis.Measures;
+using WalSweep.Analysis.Statistics;
 using WalSweep.Questions.Alternatives;
 using WalSweep.Readers.Files;
 using AxisUnit = WalSweep.Analysis.Maps.AxisUnit;

@@ -40,7 +40,9 @@ public sealed class ChainRateTests(ITestOutputHelper output)
             .Select(number => $$""" "blip{{number}}": { "per_year": 0.001, "weather": { "outage": "1s" } }, """);
         var config = _deadDisks.Replace("\"disk\":", $"{string.Concat(blips)}\"disk\":", StringComparison.Ordinal);
         var year = FleetRun.Of(FleetRun.Read(config, "replicas=4", "outage=100h", "volume_bytes=2MB")).Years.Single();
-        Assert.Equal(1, year.Sum(Measure.Lost) / (100 * 5 * 0.5 * Math.Pow(0.5 * 100 / _hoursInYear, 4)), tolerance: 0.25);
+        var (expected, (actual, (low, high))) = (100 * 5 * 0.5 * Math.Pow(0.5 * 100 / _hoursInYear, 4), year.Yearly(Measure.Lost));
+        Assert.InRange(actual, expected / 2, 2 * expected);
+        Assert.InRange(expected, low, high);
     }
 
     [Fact]

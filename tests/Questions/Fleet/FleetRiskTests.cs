@@ -54,6 +54,11 @@ public sealed class FleetRiskTests
     }
 
     [Fact]
+    public void A_goal_on_losses_needs_incidents_that_can_overlap() => MessageAssert.Has(
+        "needs an incident that is not rolling",
+        Assert.Throws<ConfigException>(() => FleetRun.Of(FleetRun.Read(_reboots).Only(["deploy"]), "nodes", "lost_writes<1/year")).Message);
+
+    [Fact]
     [Heavy]
     public void A_version_that_no_chain_harms_gets_a_bound_and_the_other_a_chain_to_replay()
     {

@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Statistics;
 
 namespace WalSweep.Analysis.Measures;
 

@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
-using WalSweep.Analysis.Statistics;
 
-namespace WalSweep.Analysis.Text;
+namespace WalSweep.Analysis.Statistics;
 
 /// <summary>How often something happens, as "3.5 a year" or "once in 27 years".</summary>
 internal static partial class YearlyRate
@@ -22,8 +21,12 @@ internal static partial class YearlyRate
     /// <summary>With two digits.</summary>
     public static string Of(double perYear) => Text(perYear, NumberText.TwoDigits);
 
-    /// <summary>With all the digits that it may have been typed with.</summary>
-    public static string Exact(double perYear) => Text(perYear, number => Math.Round(number, _typedDecimals));
+    /// <summary>For a sentence, with all the digits that it may have been typed with.</summary>
+    public static string Exact(double perYear)
+    {
+        var isTypedInYears = Math.Round(1 / perYear, _typedDecimals) == Math.Round(1 / perYear, 1);
+        return perYear < _leastCounted && isTypedInYears ? $"once in {Large(1 / perYear)} years" : InAYear(perYear, " times");
+    }
 
     /// <summary>With as many digits as its interval bears out. If that is none, or if the rate is 0, it gives the upper end.</summary>
     public static string Of(Measured perYear, bool isInSentence = false)
@@ -56,7 +59,7 @@ internal static partial class YearlyRate
     public static string Large(double number)
     {
         var (size, word) = _large.FirstOrDefault(large => number >= large.Size, _large[^1]);
-        return (number / size).ToString("#,0.######", CultureInfo.InvariantCulture) + word;
+        return (number / size).ToString("#,0.#########", CultureInfo.InvariantCulture) + word;
     }
 
     /// <summary>Reads "0.01/year", and what <see cref="Of(double)"/> writes. Null for anything else.</summary>
@@ -76,7 +79,9 @@ internal static partial class YearlyRate
     }
 
     private static string Text(double perYear, Func<double, double> round, string times = "") =>
-        perYear >= _leastCounted ? $"{Large(round(perYear))}{times} a year" : $"once in {Large(round(1 / perYear))} years";
+        perYear >= _leastCounted ? InAYear(round(perYear), times) : $"once in {Large(round(1 / perYear))} years";
+
+    private static string InAYear(double count, string times) => count == 1 ? "once a year" : $"{Large(count)}{times} a year";
 
     private static double OneDigit(double number, Func<double, double> round)
     {
@@ -87,7 +92,7 @@ internal static partial class YearlyRate
     /// <summary>A comma must separate thousands, because "0,5" means a half to many.</summary>
     [GeneratedRegex(
         @"^(?<once>once in )?(?<number>[1-9]\d{0,2}(,\d{3})+|[\d.]+(e-?\d+)?)"
-        + @"(?(once)( (?<size>(m|b|tr)illion))? years?|\s*(/|a |per )\s*y(ea)?r?)$",
+        + @"(?(once)( (?<size>(m|b|tr)illion))? years?|\s*(/|(times )?a |per )\s*y(ea)?r?)$",
         RegexOptions.IgnoreCase)]
     private static partial Regex Syntax();
 }

@@ -1,9 +1,10 @@
-namespace WalSweep.Tests.Analysis.Text;
+namespace WalSweep.Tests.Analysis.Statistics;
 
 public sealed class YearlyRateTests
 {
     [Theory]
     [InlineData(1234, 1300, "1,200 a year")]
+    [InlineData(1.01, 1.1, "once a year")]
     [InlineData(0.74, 0.8, "0.74 a year")]
     [InlineData(1 / 27.2, 1 / 24.0, "once in 27 years")]
     [InlineData(1 / 27.2, 1 / 20.0, "about once in 30 years")]
@@ -28,4 +29,12 @@ public sealed class YearlyRateTests
     [InlineData("1%", null)]
     [InlineData("5", null)]
     public void A_rate_is_read_as_it_is_written(string text, double? perYear) => Assert.Equal(perYear, YearlyRate.Parse(text));
+
+    [Theory]
+    [InlineData("0.03 times a year")]
+    [InlineData("2 times a year")]
+    [InlineData("once a year")]
+    [InlineData("once in 125 years")]
+    [InlineData("once in 2.5 million years")]
+    public void A_limit_is_echoed_as_it_was_typed(string text) => Assert.Equal(text, YearlyRate.Exact(YearlyRate.Parse(text)!.Value));
 }
