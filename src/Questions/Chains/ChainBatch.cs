@@ -39,10 +39,12 @@ internal sealed class ChainBatch(ChainPlan plan, ProtocolVersion version)
     private readonly List<ChainIncident> _incidents = [];
     private readonly List<int> _choices = [];
 
-    /// <summary>By the harm, and by the kinds of their incidents.</summary>
-    private readonly OrderedDictionary<(string Harm, string Kinds), HarmfulChain> _harmful = [];
+    /// <summary>By the harm, the experiments of their incidents and their choices.</summary>
+    private readonly OrderedDictionary<(string Harm, string Parts, string Choices), HarmfulChain> _harmful = [];
 
+    // For each kind that the present choice has.
     private readonly double[] _chances = new double[plan.Sources.Max(source => source.Kinds.Length)];
+    private readonly int[] _options = new int[plan.Sources.Max(source => source.Kinds.Length)];
 
     /// <summary>What earlier rounds have found after the choices of the present chain; null if nothing.</summary>
     private ChainChoices? _learned;
@@ -148,9 +150,14 @@ internal sealed class ChainBatch(ChainPlan plan, ProtocolVersion version)
     {
         var chances = _chances.AsSpan(0, source.Kinds.Length);
         ChainPlan.GuessFirst(source, chances);
+        for (var index = 0; index < chances.Length; index++)
+        {
+            _options[index] = ChainChoices.OptionOf(source.Kinds, index, wasHit: false);
+        }
+
         _learned = plan.LearnedFor(source);
-        var option = Choose(chances, draws);
-        return (source.Kinds[option], source.Volumes * source.Kinds[option].PerYear / chances[option]);
+        var chosen = Choose(chances, draws);
+        return (source.Kinds[chosen], source.Volumes * source.Kinds[chosen].PerYear / chances[chosen]);
     }
 
     /// <summary>Also its true probability, divided by the chance that it had.</summary>
@@ -164,17 +171,23 @@ internal sealed class ChainBatch(ChainPlan plan, ProtocolVersion version)
 
         var chances = _chances.AsSpan(0, source.Unplanned.Length);
         ChainPlan.GuessNext(source, _incidents[^1].Kind, _trial, primary, chances);
-        var option = Choose(chances, draws);
-        return (source.Unplanned[option], source.UnplannedShares[option] / chances[option]);
+        for (var index = 0; index < chances.Length; index++)
+        {
+            var wasHit = _trial.WasHit(source.NodeOf(source.Unplanned[index], primary));
+            _options[index] = ChainChoices.OptionOf(source.Unplanned, index, wasHit);
+        }
+
+        var chosen = Choose(chances, draws);
+        return (source.Unplanned[chosen], source.UnplannedShares[chosen] / chances[chosen]);
     }
 
     private int Choose(Span<double> chances, ChainDraws draws)
     {
-        _learned?.Improve(chances);
-        var option = draws.Pick(chances);
-        _choices.Add(option);
-        _learned = _learned?.After(option);
-        return option;
+        _learned?.Improve(chances, _options.AsSpan(0, chances.Length));
+        var chosen = draws.Pick(chances);
+        _choices.Add(_options[chosen]);
+        _learned = _learned?.After(_options[chosen]);
+        return chosen;
     }
 
     private void Note(int classIndex, ChainIncident incident, in TrialRecord record, double perYear)
@@ -187,7 +200,7 @@ internal sealed class ChainBatch(ChainPlan plan, ProtocolVersion version)
         {
             if (harm.IsIn(in record.Outcome) && !harm.IsIn(in before))
             {
-                var key = (harm.Measure.Key, string.Join(' ', _incidents.Select(one => one.Kind.Key)));
+                var key = (harm.Measure.Key, string.Join(' ', _incidents.Select(one => one.Kind.Part)), string.Join(' ', _choices));
                 _harmful[key] = _harmful.TryGetValue(key, out var alike)
                     ? alike with { PerYear = alike.PerYear + perYear }
                     : new(harm, classIndex, [.. _choices], _trial.Parameters, [.. _incidents], perYear);

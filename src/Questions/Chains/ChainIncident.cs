@@ -18,8 +18,5 @@ internal sealed record ChainIncident(IncidentKind Kind, Fault[] Faults, double S
 /// <param name="PerYear">How often one volume has it.</param>
 internal sealed record IncidentKind(int Part, FleetExperiment Experiment, Crowding Crowding, int Replica, double PerYear)
 {
-    /// <summary>No other kind of the year has the same.</summary>
-    public string Key { get; } = FormattableString.Invariant($"{Part}.{Replica}");
-
     public bool IsRolling => Experiment.Incident.IsRolling;
 }

@@ -24,7 +24,7 @@ internal sealed class ChainPlan
         Sources = sources;
         var classes = new ChainChoices(sources.Length);
         _byReplicas = sources.DistinctBy(source => source.Replicas)
-            .ToDictionary(source => source.Replicas, source => new ChainChoices(source.Kinds.Length));
+            .ToDictionary(source => source.Replicas, source => new ChainChoices(ChainChoices.OptionsAmong(source.Kinds)));
         foreach (var chains in found.Where(chain => chain.Incidents.Length > 1).GroupBy(chain => chain.Harm))
         {
             var total = chains.Sum(chain => chain.PerYear);
@@ -32,12 +32,12 @@ internal sealed class ChainPlan
             {
                 var source = sources[chain.Class];
                 classes.Credit([chain.Class], chain.PerYear / total, laterOptions: 0);
-                LearnedFor(source).Credit(chain.Choices, chain.PerYear / total, source.Unplanned.Length);
+                LearnedFor(source).Credit(chain.Choices, chain.PerYear / total, ChainChoices.OptionsAmong(source.Unplanned));
             }
         }
 
         _ofClasses = Array.ConvertAll(sources, _ => 1.0 / sources.Length);
-        classes.Improve(_ofClasses);
+        classes.Improve(_ofClasses, [.. Enumerable.Range(0, sources.Length)]);
     }
 
     public ChainSource[] Sources { get; }

@@ -13,6 +13,9 @@ internal static class YearOverlaps
 
     private const int _mostInFirstRound = 1 << 17;
 
+    /// <summary>A harm takes longer chains with each further replica, and there are several times as many sequences to find.</summary>
+    private const int _usualReplicas = 2, _doublingsPerReplica = 2;
+
     /// <summary>What overlaps add may be uncertain by this share of a sum, with 95 % confidence.</summary>
     private const double _mostError = 0.18;
 
@@ -21,13 +24,13 @@ internal static class YearOverlaps
 
     /// <summary>Each of the year's parts must have its <see cref="FleetPart.Crowding"/>, and none has it afterwards.</summary>
     /// <param name="year">With single incidents only.</param>
-    /// <param name="firstRound">The size of the first round of chains.</param>
+    /// <param name="firstRound">The size of the first round of chains, for up to two replicas.</param>
     /// <param name="start">The number of the first chain.</param>
     /// <param name="lab">Its threads and its cancellation.</param>
     public static FleetYear AddTo(FleetYear year, int firstRound, long start, Lab lab)
     {
         var hasNothingToShow = !year.CanOverlap && RareHarm.All.All(harm => year.Sum(harm.Measure) == 0);
-        var whole = hasNothingToShow ? year : WithChains(year, Math.Min(firstRound, _mostInFirstRound), start, lab);
+        var whole = hasNothingToShow ? year : WithChains(year, firstRound, start, lab);
         return whole with { Parts = whole.Parts.ConvertAll(part => part with { Crowding = null }) };
     }
 
@@ -41,9 +44,11 @@ internal static class YearOverlaps
         ];
         var sums = new ChainSums(sources, year.Parts.ConvertAll(part => part.Result));
         var experiment = new ChainExperiment(sums, sources, year.Version.Base, year.Parts[0].Experiment.Config.Seed, lab) { Start = start };
+        var furtherReplicas = Math.Max(0, sources.Max(source => source.Replicas) - _usualReplicas);
+        var size = (int)Math.Min(_mostInFirstRound, (long)firstRound << (_doublingsPerReplica * furtherReplicas));
         for (var round = 1; ; round++)
         {
-            experiment.AddRound(round == 1 ? firstRound : (int)sums.Chains);
+            experiment.AddRound(round == 1 ? size : (int)sums.Chains);
             var whole = year with { Parts = [.. year.Parts.Zip(sums.Additions(), (part, added) => part with { Additions = added })] };
             var leastRounds = RareHarm.All.Any(whole.IsVague) ? _roundsWithoutCase : _leastRounds;
             if (round == _mostRounds || (round >= leastRounds && IsPrecise(whole)))

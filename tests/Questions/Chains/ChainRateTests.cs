@@ -33,16 +33,14 @@ public sealed class ChainRateTests(ITestOutputHelper output)
 
     /// <summary>An even choice among ten incidents and five nodes would almost never make five disks die.</summary>
     [Fact]
-    [Heavy]
+    [Nightly]
     public void A_loss_of_five_copies_is_found_among_many_harmless_incidents()
     {
         var blips = Enumerable.Range(0, 9)
             .Select(number => $$""" "blip{{number}}": { "per_year": 0.001, "weather": { "outage": "1s" } }, """);
         var config = _deadDisks.Replace("\"disk\":", $"{string.Concat(blips)}\"disk\":", StringComparison.Ordinal);
         var year = FleetRun.Of(FleetRun.Read(config, "replicas=4", "outage=100h", "volume_bytes=2MB")).Years.Single();
-        var (expected, (actual, (low, high))) = (100 * 5 * 0.5 * Math.Pow(0.5 * 100 / _hoursInYear, 4), year.Yearly(Measure.Lost));
-        Assert.InRange(actual, expected / 2, 2 * expected);
-        Assert.InRange(expected, low, high);
+        Assert.Equal(1, year.Sum(Measure.Lost) / (100 * 5 * 0.5 * Math.Pow(0.5 * 100 / _hoursInYear, 4)), tolerance: 0.1);
     }
 
     [Fact]

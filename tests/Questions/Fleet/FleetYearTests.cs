@@ -20,7 +20,7 @@ public sealed class FleetYearTests
         // The calculation assumes that a crashed primary has no durable write that its replicas lack.
         // V2 stalls a minute longer, because its promotion_hold adds 1 s to each of 58 failovers.
         ConfigChange[] changes = [new("--set", "parameters.fsync", "1ms"), new("--set", "bandwidth", "none")];
-        var study = FleetRun.Of(FleetReader.Load(FleetRun.Shipped, changes));
+        var study = FleetRun.Of(FleetReader.Load(FleetRun.Shipped, changes).Only(["deploy", "reboot", "rack"]));
         (string Version, double Rebuilds, double SentPib, double RecoveringH, double StalledMin, double P99Min, double WalTib)[] expected =
         [
             ("v1_5", 460_000, 78, 19, 294, 53, 61), ("tuned", 21_000, 11, 2.8, 15, 45, 26), ("v2", 20_000, 11, 2.8, 16, 45, 26),
@@ -88,8 +88,10 @@ public sealed class FleetYearTests
         var config = Draw(new Random(seed), seed);
         var year = FleetRun.Of(FleetRun.Read(config.ToJsonString())).Years.Single();
         var sweeps = SweepsOf(config).ToList();
-        void AssertSum(double actual, Func<Dictionary<string, string>, double> of)
+        void AssertSum(Measure measure, Func<Dictionary<string, string>, double> of)
         {
+            // A sweep has no overlaps. ChainRateTests checks what those add.
+            var actual = year.Parts.Sum(part => part.WithoutOverlaps(measure).Value);
             var values = sweeps.ConvertAll(sweep => sweep.Rows.ConvertAll(row => sweep.PerYear * of(row)));
 
             // A sample can miss the rare cases, so its error is at least that of its largest value.
@@ -101,10 +103,10 @@ public sealed class FleetYearTests
 
         static double SlowestS(Dictionary<string, string> row) => row["worst_recovery_s"].Length == 0 ? 0 : row.Number("worst_recovery_s");
         Assert.All(sweeps.SelectMany(sweep => sweep.Rows), row => Assert.Equal("completed", row["ended"]));
-        AssertSum(year.Rebuilds.Value, row => row.Number("rebuilds"));
-        AssertSum(year.Sum(Measure.MeanSent), row => row.Number("transferred_bytes"));
-        AssertSum(year.Sum(Measure.MeanRecovery), SlowestS);
-        AssertSum(year.Sum(Measure.MeanStall), row => row.Number("blocked_s") + row.Number("unavailable_s"));
+        AssertSum(Measure.MeanRebuilds, row => row.Number("rebuilds"));
+        AssertSum(Measure.MeanSent, row => row.Number("transferred_bytes"));
+        AssertSum(Measure.MeanRecovery, SlowestS);
+        AssertSum(Measure.MeanStall, row => row.Number("blocked_s") + row.Number("unavailable_s"));
 
         double ShareOver(double timeS) =>
             sweeps.Sum(sweep => sweep.PerYear * sweep.Rows.Average(row => SlowestS(row) > timeS ? 1 : 0)) / sweeps.Sum(one => one.PerYear);

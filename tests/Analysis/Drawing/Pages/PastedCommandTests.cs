@@ -64,7 +64,8 @@ public sealed class PastedCommandTests(Browser browser, PastedCommandTests.TwoSw
                 var words = QuotingTests.WordsOf(line.Replace(" results/", $" {folder["results"]}/", StringComparison.Ordinal));
 
                 // Other sweeps would be large, and write to the current folder.
-                string[] small = words.Contains(SweepId.Option) ? [] : ["--count", "256", "--out", folder[Path.GetRandomFileName()]];
+                var isOfNewSweep = !words.Contains(SweepId.Option) && words[0] != "replay";
+                string[] small = isOfNewSweep ? ["--count", "256", "--out", folder[Path.GetRandomFileName()]] : [];
                 var isSampled = verbs.Add(words[0]) && words[0] is not ("rules" or "report");
                 if (isSampled || TestSample.IsFull)
                 {
