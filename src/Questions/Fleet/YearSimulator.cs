@@ -90,11 +90,9 @@ internal sealed class YearSimulator(ProtocolVersion version, Lab lab)
     {
         while (true)
         {
-            var trials = year.Parts.Sum(part => (long)part.Result.Scenarios);
-            var vague = VagueParts(year).ToHashSet();
-            var added = vague.Sum(part => (_growth - 1L) * part.Result.Scenarios);
             var budget = year.Rebuilds.Value > 0 ? _mostTrials : _mostTrialsWithoutCase;
-            if (added == 0 || trials + added > budget)
+            var vague = SmallestWithin(budget - year.Parts.Sum(part => (long)part.Result.Scenarios), VagueParts(year));
+            if (vague.Count == 0)
             {
                 return year;
             }
@@ -103,6 +101,19 @@ internal sealed class YearSimulator(ProtocolVersion version, Lab lab)
             FleetPart Grown(FleetPart part) => part with { Result = lab.SimulateAll([ExperimentOf(part.Experiment, Larger(part))])[0] };
             year = new([.. lab.Map(year.Parts, part => vague.Contains(part) ? Grown(part) : part)]);
         }
+    }
+
+    /// <summary>Those that can grow with so many more trials. Parts of one size grow together.</summary>
+    private static HashSet<FleetPart> SmallestWithin(long trials, IEnumerable<FleetPart> parts)
+    {
+        HashSet<FleetPart> growing = [];
+        foreach (var alike in parts.Distinct().GroupBy(part => part.Result.Scenarios).OrderBy(alike => alike.Key))
+        {
+            trials -= (_growth - 1L) * alike.Key * alike.Count();
+            growing.UnionWith(trials >= 0 ? alike : []);
+        }
+
+        return growing;
     }
 
     /// <summary>The parts that keep a printed number from being precise. A class or an incident without a case keeps its bound.</summary>

@@ -128,7 +128,8 @@ public sealed class FleetNodeTests
         // An outage exceeds 107.4 s with the probability 2.2 × 10⁻⁵. A primary misses no writes during its lease of 10 s, which leaves
         // 1.3 × 10⁻⁵. A year has 10.4 million cases on replicas, and 5.2 million on primaries.
         const double Rebuilds = 296;
-        foreach (var seed in Enumerable.Range(TestSample.Seed, TestSample.Size(small: 1, full: 8)))
+        const int SeedWithUnequalParts = 640_918;
+        foreach (var seed in Enumerable.Range(TestSample.Seed, TestSample.Size(small: 1, full: 8)).Append(SeedWithUnequalParts))
         {
             var rebuilds = FleetRun.Of(FleetRun.Read(_rare, $"seed={seed}")).Years[0].Rebuilds;
             Assert.True(FleetYear.IsPrecise(rebuilds));
