@@ -25,7 +25,7 @@ internal sealed class CompareOption : Option<string[]>
     {
         HelpName = "MEASURE<LIMIT",
         Description = "Finds the values of --compare's KEY that meet a goal, such as \"recovery_p99<2h\", \"no_rebuild>90%\" or "
-            + "lost_writes=0. Quote it for the shell. Can be repeated. Exits with 4 if no version meets it. MEASURE is one of "
+            + "write_stall=0. Quote it for the shell. Can be repeated. Exits with 4 if no version meets it. MEASURE is one of "
             + $"{string.Join(", ", Measure.Named.Select(measure => measure.Key))}.",
     };
 

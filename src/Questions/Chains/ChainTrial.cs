@@ -186,7 +186,8 @@ internal sealed class ChainTrial(ProtocolVersion version)
         (NodeRecovery? Recovery, int Rank) leading = (null, int.MaxValue);
         foreach (var recovery in _recoveries)
         {
-            if (recovery is not null && RankOf(in state.Replicas[recovery.Node]) is var rank && rank < leading.Rank)
+            var rank = recovery is null ? int.MaxValue : RankOf(in state.Replicas[recovery.Node]);
+            if (rank < leading.Rank)
             {
                 leading = (recovery, rank);
             }

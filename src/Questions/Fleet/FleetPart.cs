@@ -33,8 +33,11 @@ internal sealed record FleetPart(FleetExperiment Experiment, ProtocolVersion Ver
     /// <summary>A mean added up over a year's cases, or the number of those that a share counts. NaN if a mean has no value.</summary>
     public double Sum(Measure measure) => (Experiment.PerYear * Result.Shown(measure).Value) + AdditionTo(measure).Value;
 
-    public Addition AdditionTo(Measure measure) =>
-        Additions is not null && Array.IndexOf(ChainMeasures.All, measure) is >= 0 and var index ? Additions[index] : default;
+    public Addition AdditionTo(Measure measure)
+    {
+        var index = Array.IndexOf(ChainMeasures.All, measure);
+        return Additions is null || index < 0 ? default : Additions[index];
+    }
 
     /// <summary>The sum if no incidents overlapped, with its 95 % interval.</summary>
     public Measured WithoutOverlaps(Measure measure)

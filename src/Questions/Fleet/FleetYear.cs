@@ -22,9 +22,6 @@ internal sealed record FleetYear(List<FleetPart> Parts)
     /// <summary>Once in a century.</summary>
     private const double _leastStrandedByOverlaps = 0.01;
 
-    /// <summary>The standard errors in half of a 95 % interval.</summary>
-    private const double _errorsIn95 = 1.96;
-
     /// <summary>What each experiment measures.</summary>
     public static IReadOnlyList<Measure> Measures { get; } =
     [
@@ -111,7 +108,8 @@ internal sealed record FleetYear(List<FleetPart> Parts)
     public bool IsVague(RareHarm harm) => Sum(harm.Measure) == 0 || YearlyRate.IsBound(Yearly(harm.Measure));
 
     /// <summary>The half width of the 95 % interval of what overlaps add to a sum.</summary>
-    public double ErrorOfOverlaps(Measure measure) => _errorsIn95 * Math.Sqrt(Parts.Sum(part => part.AdditionTo(measure).Variance));
+    public double ErrorOfOverlaps(Measure measure) =>
+        Interval.StandardErrors(Interval.DefaultConfidence) * Math.Sqrt(Parts.Sum(part => part.AdditionTo(measure).Variance));
 
     /// <summary>If a sum is not precise, the parts that add more than their share to its error.</summary>
     public IEnumerable<FleetPart> PartsThatBlur(Measure measure)

@@ -128,7 +128,12 @@ internal sealed class RiskText(FleetStudy study)
     /// <summary>What the safety costs stands beside it: calls for an operator, time without writes, and WAL.</summary>
     public DeckSlide Slide(List<FleetYear> years)
     {
-        static double KnownRateOf(FleetYear year) => year.RiskOf(RareHarm.Loss) is var risk && !YearlyRate.IsBound(risk) ? risk.Value : 0;
+        static double KnownRateOf(FleetYear year)
+        {
+            var risk = year.RiskOf(RareHarm.Loss);
+            return YearlyRate.IsBound(risk) ? 0 : risk.Value;
+        }
+
         var most = years.Max(KnownRateOf);
         BarRow RowOf(FleetYear year)
         {
