@@ -7,6 +7,7 @@ using WalSweep.Sweep.Config;
 // Usage: CONFIG. Measures drawing and each protocol on the configuration's first scenarios and prints the readings as JSON. It uses as
 // little of the product as it can, because it must compile against every revision it is to compare.
 // With CONFIG FOLDER THREADS, it runs a sweep instead. Both are for the full check; Request has the arguments for the quick one.
+InstalledCommand.LoadIfPresent();
 if (args is [Request.Rows])
 {
     Console.WriteLine(string.Join(' ', LaterFeatures.Versions.Keys.Concat(LaterFeatures.Check is null ? [] : [Request.Check])));
@@ -32,9 +33,9 @@ var engine = new EnginePasses(ConfigReader.Load(args[0]).CreateSource());
 Stage[] stages =
 [
     new("draw", "scenario", false, engine.Draw),
-    new("v1", "trial", true, first => engine.Run(ProtocolVersion.V1, first)),
-    new("v1_5", "trial", true, first => engine.Run(ProtocolVersion.V15, first)),
-    new("v2", "trial", true, first => engine.Run(ProtocolVersion.V2, first)),
+    new("v1", Reading.Trial, true, first => engine.Run(ProtocolVersion.V1, first)),
+    new("v1_5", Reading.Trial, true, first => engine.Run(ProtocolVersion.V15, first)),
+    new("v2", Reading.Trial, true, first => engine.Run(ProtocolVersion.V2, first)),
 ];
 
 // The runtime compiles anew what is called often, on a timer and on another thread: wait it out at work. The wait is for processor time,

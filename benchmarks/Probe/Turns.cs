@@ -99,7 +99,7 @@ internal sealed class Turns(SweepConfig config, SweepConfig failoverConfig, stri
         var allocated = GC.GetAllocatedBytesForCurrentThread() - allocatedBefore;
         return version is null
             ? new Reading(name, "scenario", timeNs, Events: null, allocated)
-            : new Reading(name, "trial", timeNs, events / (double)EnginePasses.Scenarios, allocated);
+            : new Reading(name, Reading.Trial, timeNs, events / (double)EnginePasses.Scenarios, allocated);
     }
 
     private static Reading Check()

@@ -9,7 +9,11 @@ namespace WalSweep.Benchmarks.Regression;
 /// <param name="Pairs">Pairs of runs, or null for the check's default.</param>
 /// <param name="Scenarios">Scenarios of the sweep, or null for the check's default.</param>
 /// <param name="Tolerance">A slowdown not worth an alarm, as a share.</param>
-internal sealed record CheckOptions(string Old, string? New, bool IsFull, int? Pairs, long? Scenarios, double Tolerance);
+internal sealed record CheckOptions(string Old, string? New, bool IsFull, int? Pairs, long? Scenarios, double Tolerance)
+{
+    /// <summary>Installations of .NET to search before the one on the PATH.</summary>
+    public IReadOnlyList<string> DotnetFolders { get; init; } = [];
+}
 
 /// <summary>What a check found.</summary>
 /// <param name="Options">What was asked.</param>
@@ -19,7 +23,7 @@ internal sealed record CheckOptions(string Old, string? New, bool IsFull, int? P
 /// <param name="Comparisons">One for each thing measured in both revisions.</param>
 /// <param name="SameRows">Whether both wrote the same bytes.</param>
 internal sealed record CheckResult(
-    CheckOptions Options, Revision Old, Revision New, int Pairs, IReadOnlyList<Comparison> Comparisons, bool SameRows)
+    CheckOptions Options, Checkout Old, Checkout New, int Pairs, IReadOnlyList<Comparison> Comparisons, bool SameRows)
 {
     /// <summary>Trials under the versions that the older revision lacks.</summary>
     public IReadOnlyList<Reading> NewVersions { get; init; } = [];

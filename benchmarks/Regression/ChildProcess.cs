@@ -30,12 +30,18 @@ internal static class ChildProcess
     /// <param name="stop">A request to stop: the program and all it started are then killed.</param>
     /// <exception cref="UsageException">It cannot be started.</exception>
     /// <exception cref="OperationCanceledException">It was stopped.</exception>
-    public static ChildResult Run(string folder, string program, string[] arguments, CancellationToken stop)
+    public static ChildResult Run(string folder, string program, string[] arguments, CancellationToken stop) =>
+        Run(Prepare(folder, program, arguments), stop);
+
+    /// <summary>Runs a program from <see cref="Prepare"/> to its end.</summary>
+    /// <exception cref="UsageException">It cannot be started.</exception>
+    /// <exception cref="OperationCanceledException">It was stopped.</exception>
+    public static ChildResult Run(ProcessStartInfo start, CancellationToken stop)
     {
         stop.ThrowIfCancellationRequested();
         var cpuBefore = ChildTimes.Total();
         var clock = Stopwatch.StartNew();
-        using var process = Start(folder, program, arguments);
+        using var process = Start(start);
         process.StandardInput.Close();
         using var registration = stop.Register(() => process.Kill(entireProcessTree: true));
         var output = process.StandardOutput.ReadToEndAsync(CancellationToken.None);
@@ -56,26 +62,28 @@ internal static class ChildProcess
         }
     }
 
-    /// <summary>Starts a program whose input and output are ours.</summary>
-    /// <exception cref="UsageException">It cannot be started.</exception>
-    public static Process Start(string folder, string program, string[] arguments)
+    /// <summary>Describes a program whose input and output are ours.</summary>
+    public static ProcessStartInfo Prepare(string folder, string program, string[] arguments) => new(program, arguments)
     {
-        var start = new ProcessStartInfo(program, arguments)
-        {
-            WorkingDirectory = folder,
-            RedirectStandardInput = true,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-            StandardOutputEncoding = Encoding.UTF8,
-            StandardErrorEncoding = Encoding.UTF8,
-        };
+        WorkingDirectory = folder,
+        RedirectStandardInput = true,
+        RedirectStandardOutput = true,
+        RedirectStandardError = true,
+        StandardOutputEncoding = Encoding.UTF8,
+        StandardErrorEncoding = Encoding.UTF8,
+    };
+
+    /// <summary>Starts a program from <see cref="Prepare"/>.</summary>
+    /// <exception cref="UsageException">It cannot be started.</exception>
+    public static Process Start(ProcessStartInfo start)
+    {
         try
         {
             return Process.Start(start)!;
         }
         catch (Win32Exception failure)
         {
-            throw new UsageException($"{program} cannot be started: {failure.Message}");
+            throw new UsageException($"{start.FileName} cannot be started: {failure.Message}");
         }
     }
 }

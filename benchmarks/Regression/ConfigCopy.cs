@@ -9,7 +9,8 @@ internal static class ConfigCopy
     /// <summary>The config that both checks measure, relative to the repository.</summary>
     public const string FixedSweep = "benchmarks/Regression/sweep.json";
 
-    private static readonly JsonDocumentOptions _lenient = new() { CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true };
+    /// <summary>Allows comments and trailing commas.</summary>
+    public static readonly JsonDocumentOptions Lenient = new() { CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true };
 
     /// <summary>Writes the copy, and returns its path.</summary>
     /// <param name="git">The repository.</param>
@@ -19,7 +20,7 @@ internal static class ConfigCopy
     /// <param name="versions">Its protocol versions, or null for V1, V1.5 and V2, which every revision knows.</param>
     public static string Write(Git git, string from, string to, long? scenarios, string[]? versions = null)
     {
-        var config = JsonNode.Parse(File.ReadAllText(Path.Combine(git.Root, from)), documentOptions: _lenient)!.AsObject();
+        var config = JsonNode.Parse(File.ReadAllText(Path.Combine(git.Root, from)), documentOptions: Lenient)!.AsObject();
         config.Remove("protocols");
         if (versions is not null)
         {

@@ -5,10 +5,10 @@ using WalSweep.Cli;
 
 namespace WalSweep.Benchmarks.Regression;
 
-/// <summary>The check behind <c>--full</c>: builds the whole program of both revisions and runs them in turn.</summary>
+/// <summary>The check behind <c>--full</c>: installs the command of both revisions and runs them in turn.</summary>
 /// <remarks>
 /// A stored figure would not do: two runs of one build on a shared machine differ by more than the changes looked for. Nor would
-/// one process a revision: the runtime compiles by what it has seen, so each process runs slightly different code.
+/// one process a revision: each has its code and its data at other addresses, and so runs at a slightly different speed.
 /// </remarks>
 internal static class FullCheck
 {
@@ -26,26 +26,27 @@ internal static class FullCheck
 
     /// <summary>Runs it.</summary>
     /// <param name="git">The repository.</param>
+    /// <param name="workspace">Takes the configs.</param>
     /// <param name="older">The revision to compare with.</param>
     /// <param name="newer">The revision to judge.</param>
     /// <param name="options">How to compare them.</param>
     /// <param name="streams">Takes word of how far it is.</param>
     /// <param name="stop">A request to stop.</param>
     /// <exception cref="UsageException">A revision cannot be built or run.</exception>
-    /// <exception cref="OperationCanceledException">It was stopped. Nothing is left behind.</exception>
-    public static CheckResult Run(Git git, Revision older, Revision newer, CheckOptions options, Streams streams, CancellationToken stop)
+    /// <exception cref="OperationCanceledException">It was stopped.</exception>
+    public static CheckResult Run(
+        Git git, Workspace workspace, Checkout older, Checkout newer, CheckOptions options, Streams streams, CancellationToken stop)
     {
         var pairs = options.Pairs ?? DefaultPairs;
-        using var workspace = new Workspace();
         var config = ConfigCopy.Write(git, ConfigCopy.FixedSweep, workspace["sweep.json"], options.Scenarios);
         var shortRun = ConfigCopy.Write(git, "configs/ablations.json", workspace["short.json"], ShortRunScenarios);
         var mixes = _mixes.ToDictionary(
             mix => mix, mix => ConfigCopy.Write(git, $"configs/{mix}.json", workspace[$"{mix}.json"], _endlessScenarios));
 
-        streams.Say($"building old: {older.Name}");
-        var oldRuns = new Runs(Subject.BuildAll(git, older, workspace["old"], stop));
-        streams.Say($"building new: {newer.Name}");
-        var newRuns = new Runs(Subject.BuildAll(git, newer, workspace["new"], stop));
+        streams.Say($"installing old: {older}");
+        var oldRuns = new Runs(new SubjectBuilder(git, older, stop).Install());
+        streams.Say($"installing new: {newer}");
+        var newRuns = new Runs(new SubjectBuilder(git, newer, stop).Install());
 
         // Each pair measures both revisions one right after the other, and every other pair in reverse order. So what drifts
         // slowly, such as load or temperature, meets both alike.

@@ -15,6 +15,10 @@ internal sealed class ProbeProcess(Revision revision, Process process, Cancellat
     /// <summary>The process's number.</summary>
     public int Id => process.HasExited ? throw Ended() : process.Id;
 
+    /// <summary>The error for a revision whose probe or command failed.</summary>
+    public static UsageException Failure(Revision revision, int exitCode, string words) =>
+        new($"{revision.Name} failed while it was measured, with exit code {exitCode}:\n{words}");
+
     /// <summary>Sends a line and waits for the answer.</summary>
     public string Ask(string line)
     {
@@ -55,7 +59,7 @@ internal sealed class ProbeProcess(Revision revision, Process process, Cancellat
     {
         process.WaitForExit();
         ChildProcess.ThrowIfStopped(process, stop);
-        return new UsageException($"{revision.Name} failed while it was measured, with exit code {process.ExitCode}:\n{_errors.Result}");
+        return Failure(revision, process.ExitCode, _errors.Result);
     }
 
     public void Dispose()

@@ -36,14 +36,14 @@ internal static class QuickCheck
 
     /// <summary>Runs it.</summary>
     /// <inheritdoc cref="FullCheck.Run"/>
-    public static CheckResult Run(Git git, Revision older, Revision newer, CheckOptions options, Streams streams, CancellationToken stop)
+    public static CheckResult Run(
+        Git git, Workspace workspace, Checkout older, Checkout newer, CheckOptions options, Streams streams, CancellationToken stop)
     {
         var clock = Stopwatch.StartNew();
-        using var workspace = new Workspace();
-        streams.Say($"building old: {older.Name}\nbuilding new: {newer.Name}");
+        streams.Say($"building old: {older}\nbuilding new: {newer}");
         var subjects = Task.WhenAll(
-            Task.Run(() => Subject.BuildCore(git, older, workspace["old"], stop), CancellationToken.None),
-            Task.Run(() => Subject.BuildCore(git, newer, workspace["new"], stop), CancellationToken.None)).GetAwaiter().GetResult();
+            Task.Run(new SubjectBuilder(git, older, stop).BuildCore, CancellationToken.None),
+            Task.Run(new SubjectBuilder(git, newer, stop).BuildCore, CancellationToken.None)).GetAwaiter().GetResult();
         string[] newRows = subjects[1].Rows(), shared = [.. newRows.Intersect(subjects[0].Rows())];
         string[] versions = [.. shared.Except([Request.Check])];
         var scenarios = options.Scenarios ?? DefaultScenarios;

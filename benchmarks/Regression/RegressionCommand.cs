@@ -12,13 +12,14 @@ internal static class RegressionCommand
         """
         Checks whether a revision of WalSweep is slower than another, or allocates memory in a trial.
 
-        Builds the core of both in a temporary folder. They take turns at drawing scenarios, trials under each version and a short
-        sweep. Prints the ratios of their times in about six minutes. Exits with 4 if the newer revision is slower, or allocates.
+        Builds the core of both in a temporary folder, each with the SDK and for the runtime that it names. They take turns at
+        drawing scenarios, trials under each version and a short sweep. Prints the ratios of their times in about six minutes.
+        Exits with 4 if the newer revision is slower, or allocates.
 
         Examples, each after "dotnet run -c Release --project benchmarks/Regression --":
           main                    is what I just wrote slower than main?
           v0.1 main --pairs 20    two revisions, with narrower intervals
-          main --full             also the whole program, its report and two threads
+          main --full             the installed command, with its report and on two threads
           main --save             keep the result with this processor's baselines
         """;
 
@@ -69,7 +70,7 @@ internal static class RegressionCommand
             Description = "The revision to judge. [default: the working tree as it stands]",
             Arity = ArgumentArity.ZeroOrOne,
         };
-        var full = new Option<bool>("--full") { Description = "Measure the whole program. Takes half an hour and 5 to 15 GB of disk." };
+        var full = new Option<bool>("--full") { Description = "Time the installed command. Takes half an hour and 5 to 15 GB of disk." };
         var pairs = Number<int>(
             "--pairs", $"Pairs of runs. More give narrower intervals. [default: as needed; {FullCheck.DefaultPairs} with --full]",
             "n", _leastPairs, _mostPairs);
@@ -81,8 +82,13 @@ internal static class RegressionCommand
             "The largest slowdown that passes, as a share: 0.01 is 1 %. "
                 + FormattableString.Invariant($"[default: {QuickCheck.DefaultTolerance}; {FullCheck.DefaultTolerance} with --full]"),
             "share", 0, 1);
+        var dotnet = new Option<string[]>("--dotnet")
+        {
+            Description = "A folder with another installation of .NET, searched before the one on the PATH. May be repeated.",
+            HelpName = "folder",
+        };
         var save = new Option<bool>("--save") { Description = "Write the report to benchmarks/baselines/PROCESSOR/regression.md." };
-        var command = new RootCommand(_purpose) { old, current, full, pairs, scenarios, tolerance, save };
+        var command = new RootCommand(_purpose) { old, current, full, pairs, scenarios, tolerance, dotnet, save };
         command.SetAction(result => Check(
             new CheckOptions(
                 result.GetRequiredValue(old),
@@ -90,7 +96,10 @@ internal static class RegressionCommand
                 result.GetValue(full),
                 result.GetValue(pairs),
                 result.GetValue(scenarios),
-                result.GetValue(tolerance) ?? (result.GetValue(full) ? FullCheck.DefaultTolerance : QuickCheck.DefaultTolerance)),
+                result.GetValue(tolerance) ?? (result.GetValue(full) ? FullCheck.DefaultTolerance : QuickCheck.DefaultTolerance))
+            {
+                DotnetFolders = result.GetValue(dotnet) ?? [],
+            },
             result.GetValue(save),
             streams,
             folder));
@@ -106,10 +115,7 @@ internal static class RegressionCommand
             throw new UsageException($"{git.Root}: expected a checkout of WalSweep, found no {ConfigCopy.FixedSweep}");
         }
 
-        var (older, newer) = (git.Resolve(options.Old), git.Resolve(options.New));
-        var result = options.IsFull
-            ? FullCheck.Run(git, older, newer, options, streams, interruption.Token)
-            : QuickCheck.Run(git, older, newer, options, streams, interruption.Token);
+        var result = Compare(git, options, streams, interruption.Token);
         var processor = Processor.OfThisMachine();
         var report = RegressionReport.Of(result, processor, DateOnly.FromDateTime(DateTime.UtcNow));
         streams.Give(report.TrimEnd());
@@ -122,6 +128,19 @@ internal static class RegressionCommand
         }
 
         return result.IsRegression ? ExitCode.Unequal : ExitCode.Done;
+    }
+
+    /// <summary>Builds nothing until both revisions have their SDK and runtime. Leaves nothing behind, even if it is stopped.</summary>
+    private static CheckResult Compare(Git git, CheckOptions options, Streams streams, CancellationToken stop)
+    {
+        var hosts = DotnetHost.Find(options.DotnetFolders, stop);
+        var (old, current) = (git.Resolve(options.Old), git.Resolve(options.New));
+        using var workspace = new Workspace();
+        var older = Checkout.Create(git, old, workspace["old"], hosts);
+        var newer = Checkout.Create(git, current, workspace["new"], hosts);
+        return options.IsFull
+            ? FullCheck.Run(git, workspace, older, newer, options, streams, stop)
+            : QuickCheck.Run(git, workspace, older, newer, options, streams, stop);
     }
 
     /// <summary>An option with a number in a range.</summary>

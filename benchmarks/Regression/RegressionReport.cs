@@ -21,7 +21,7 @@ internal static class RegressionReport
     {
         var invariant = CultureInfo.InvariantCulture;
         var text = new StringBuilder();
-        text.Append(invariant, $"# Regression check\n\n- old: {result.Old.Name}\n- new: {result.New.Name}\n\n");
+        text.Append(invariant, $"# Regression check\n\n- old: {result.Old}\n- new: {result.New}\n\n");
         text.Append(invariant, $"{Table(result)}\n{Verdict(result)}\n\n");
         text.Append(result.SameRows
             ? "Both wrote the same files of rows (equal SHA-256 of all parts).\n"
@@ -43,15 +43,14 @@ internal static class RegressionReport
             invariant,
             $"{result.Pairs} pairs of runs; "
                 + $"signed-rank intervals of {Percent(result.Comparisons[0].Ratio.Confidence)} confidence.\n");
-        text.Append(invariant,
-            $"{processor}; {RuntimeInformation.FrameworkDescription}; {RuntimeInformation.OSDescription}; {today:yyyy-MM-dd}.\n\n");
+        text.Append(invariant, $"{processor}; {RuntimeInformation.OSDescription}; {today:yyyy-MM-dd}.\n\n");
         text.Append(invariant, $"    {CommandOf(result.Options)}\n");
         return text.Replace('\u00a0', ' ').ToString();
     }
 
     private static string Verdict(CheckResult result)
     {
-        var slower = result.Comparisons.Where(comparison => comparison.Finding == Finding.Slower).Select(Name).ToList();
+        var slower = result.Comparisons.Where(comparison => comparison.Finding == Finding.Slower).ToList();
         var allocating = result.Comparisons.Select(comparison => comparison.New).Concat(result.NewVersions)
             .Where(reading => reading.AllocatedBytes > 0).Select(reading => reading.Name).ToList();
         if (slower.Count + allocating.Count == 0)
@@ -67,7 +66,7 @@ internal static class RegressionReport
         List<string> complaints = [];
         if (slower.Count > 0)
         {
-            complaints.Add($"slower beyond the noise and a tolerance of {Percent(result.Options.Tolerance)}: {string.Join("; ", slower)}");
+            complaints.Add($"slower beyond the noise and a tolerance of {Percent(result.Options.Tolerance)}: {NamesOf(slower)}");
         }
 
         if (allocating.Count > 0)
@@ -76,6 +75,14 @@ internal static class RegressionReport
         }
 
         return $"**Failed**: {string.Join("; ", complaints)}.";
+    }
+
+    /// <summary>A version's name alone does not say that its trials are meant.</summary>
+    private static string NamesOf(List<Comparison> comparisons)
+    {
+        var byIsTrial = comparisons.ToLookup(comparison => comparison.New.Unit == Reading.Trial, Name);
+        string[] trials = byIsTrial.Contains(true) ? [$"the trial ({string.Join(", ", byIsTrial[true])})"] : [];
+        return string.Join("; ", [.. trials, .. byIsTrial[false]]);
     }
 
     private static string Table(CheckResult result)

@@ -10,10 +10,14 @@ namespace WalSweep.Benchmarks.Regression;
 /// </summary>
 /// <param name="process">The probe, just started.</param>
 /// <param name="results">The folder that it writes to. It is removed in the end.</param>
-internal sealed partial class SweepProbe(ProbeProcess process, DirectoryInfo results) : IDisposable
+/// <param name="isTiered">Whether its runtime compiles again what is called often.</param>
+internal sealed partial class SweepProbe(ProbeProcess process, DirectoryInfo results, bool isTiered) : IDisposable
 {
     /// <summary>By then, the runtime has compiled nearly all that a sweep needs. That does not count in a sweep of a night.</summary>
-    private const double _warmUpCpuS = 12;
+    private const double _tieredWarmUpCpuS = 12;
+
+    /// <summary>Code that stays as it is only has to be loaded.</summary>
+    private const double _fixedWarmUpCpuS = 2;
 
     /// <summary>After a pause, threads first have to find a processor each, and fill its caches.</summary>
     private const int _settlingMs = 20;
@@ -22,6 +26,8 @@ internal sealed partial class SweepProbe(ProbeProcess process, DirectoryInfo res
 
     /// <summary>SIGSTOP and SIGCONT, on Linux and on macOS.</summary>
     private static readonly (int Pause, int Resume) _signals = OperatingSystem.IsLinux() ? (19, 18) : (17, 19);
+
+    private readonly double _warmUpCpuS = isTiered ? _tieredWarmUpCpuS : _fixedWarmUpCpuS;
 
     private bool _isWarm;
     private double _scenarios;
@@ -40,7 +46,7 @@ internal sealed partial class SweepProbe(ProbeProcess process, DirectoryInfo res
         while (!probes.All(probe => probe._isWarm))
         {
             Thread.Sleep(_turnMs);
-            foreach (var probe in probes.Where(probe => !probe._isWarm && probe.Ask().CpuS >= _warmUpCpuS))
+            foreach (var probe in probes.Where(probe => !probe._isWarm && probe.Ask().CpuS >= probe._warmUpCpuS))
             {
                 probe._isWarm = true;
                 probe.Send(_signals.Pause);

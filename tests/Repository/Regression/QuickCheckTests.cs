@@ -68,7 +68,7 @@ public sealed class QuickCheckTests
         var options = new CheckOptions("main", null, IsFull: false, null, null, QuickCheck.DefaultTolerance);
         var comparison =
             Comparison.Of([.. ratios.Select(_ => Trial(100))], [.. ratios.Select(ratio => Trial(100 * ratio))], options.Tolerance);
-        var revision = new Revision("a", "a1 (first)", false);
+        var revision = RegressionReportTests.CheckoutOf("a1 (first)", "11.0.100", "11.0.0");
         return new CheckResult(options, revision, revision, ratios.Length, [comparison], SameRows: true);
     }
 

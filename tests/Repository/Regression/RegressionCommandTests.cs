@@ -38,11 +38,27 @@ public sealed class RegressionCommandTests
     [InlineData("HEAD:src")]
     public void An_unknown_revision_is_rejected_and_named(string revision)
     {
-        using var folder = new TemporaryFolder();
-        Git(folder.Path, "init", "--quiet");
-        Directory.CreateDirectory(folder["benchmarks/Regression"]);
-        File.Copy(Golden.PathOf("benchmarks/Regression/sweep.json"), folder["benchmarks/Regression/sweep.json"]);
+        using var folder = CreateRepository();
         AssertRefused(["revision", $"\"{revision}\""], folder.Path, revision);
+    }
+
+    [Fact]
+    public void A_folder_without_dotnet_is_rejected_and_named()
+    {
+        using var folder = CreateRepository();
+        AssertRefused(["--dotnet", folder["benchmarks/dotnet"]], folder.Path, "HEAD", "--dotnet", folder["benchmarks"]);
+    }
+
+    [Theory]
+    [InlineData("HEAD")]
+    [InlineData("HEAD", "--full")]
+    public void A_revision_whose_SDK_is_missing_is_not_built_with_another(params string[] arguments)
+    {
+        using var folder = CreateRepository();
+        File.WriteAllText(folder["global.json"], """{ /* long gone */ "sdk": { "version": "4.0.100", "rollForward": "latestFeature" } }""");
+        Git(folder.Path, "add", ".");
+        Git(folder.Path, "-c", "user.name=t", "-c", "user.email=t@example.com", "commit", "--quiet", "--no-gpg-sign", "-m", "Begin");
+        AssertRefused(["(Begin) needs the .NET SDK 4.0.100", "Nothing was compared", "--dotnet"], folder.Path, arguments);
     }
 
     [Fact]
@@ -50,6 +66,15 @@ public sealed class RegressionCommandTests
     {
         var config = ConfigReader.Load(Golden.PathOf("benchmarks/Regression/sweep.json"));
         Assert.Equal(ProtocolVersion.Generations, config.Protocols);
+    }
+
+    private static TemporaryFolder CreateRepository()
+    {
+        var folder = new TemporaryFolder();
+        Git(folder.Path, "init", "--quiet");
+        Directory.CreateDirectory(folder["benchmarks/Regression"]);
+        File.Copy(Golden.PathOf("benchmarks/Regression/sweep.json"), folder["benchmarks/Regression/sweep.json"]);
+        return folder;
     }
 
     private static void AssertRefused(string[] facts, string folder, params string[] arguments)

@@ -26,9 +26,30 @@ public sealed class RegressionReportTests
     public void A_failing_report_names_every_reason()
     {
         var report = Report(ComparisonTests.Compare(1.1, 24), sameRows: false);
-        MessageAssert.Names(report, "**Failed**", "slower", " 1 %: v2", "allocates: v2", "rows differ");
+        MessageAssert.Names(report, "**Failed**", "slower", " 1 %: the trial (v2)", "allocates: v2", "rows differ");
         Assert.Contains("| slower  |  12.50 |", report, StringComparison.Ordinal);
         Assert.Contains("0 → 240 |", report, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_report_names_the_SDK_and_the_runtime_of_each_revision() => MessageAssert.Names(
+        Report(ComparisonTests.Compare(1, 0), sameRows: true),
+        "- old: a1 (first); SDK 10.0.401, runtime 10.0.12\n",
+        "- new: working tree at b2 (second); SDK 11.0.100, runtime 11.0.0\n");
+
+    [Theory]
+    [InlineData(1.1, ": the trial (v1, v2); sweep.")]
+    [InlineData(1, ": sweep.")]
+    public void The_verdict_names_the_trial_only_if_it_is_slower(double trialRatio, string names)
+    {
+        var (trial, slower) = (ComparisonTests.Compare(trialRatio, 0), ComparisonTests.Compare(1.1, 0));
+        Comparison[] comparisons =
+        [
+            trial with { New = trial.New with { Name = "v1" } },
+            slower with { New = slower.New with { Name = "sweep", Unit = "scenario" } },
+            trial,
+        ];
+        MessageAssert.Names(Report(comparisons, sameRows: true, "main", []), names);
     }
 
     [Theory]
@@ -68,11 +89,21 @@ public sealed class RegressionReportTests
     public void The_command_in_the_report_quotes_a_revision_with_spaces() => Assert.Contains(
         " -- 'main@{2 days ago}' --full ", Report(ComparisonTests.Compare(1, 0), true, "main@{2 days ago}"), StringComparison.Ordinal);
 
-    private static string Report(Comparison comparison, bool sameRows, string revision = "main", params Reading[] newVersions)
+    internal static Checkout CheckoutOf(string name, string sdk, string runtime)
+    {
+        var host = new DotnetHost("dotnet", CancellationToken.None);
+        return new Checkout(new Revision("a", name, false), "", new Toolchain(new DotnetPart(host, sdk), new DotnetPart(host, runtime)));
+    }
+
+    private static string Report(Comparison comparison, bool sameRows, string revision = "main", params Reading[] newVersions) =>
+        Report([comparison], sameRows, revision, newVersions);
+
+    private static string Report(Comparison[] comparisons, bool sameRows, string revision, Reading[] newVersions)
     {
         var options = new CheckOptions(revision, null, IsFull: true, 10, null, 0.01);
-        var (old, current) = (new Revision("a", "a1 (first)", false), new Revision("b", "working tree at b2 (second)", true));
-        var result = new CheckResult(options, old, current, 10, [comparison], sameRows)
+        var old = CheckoutOf("a1 (first)", "10.0.401", "10.0.12");
+        var current = CheckoutOf("working tree at b2 (second)", "11.0.100", "11.0.0");
+        var result = new CheckResult(options, old, current, 10, comparisons, sameRows)
         {
             RowsPerS = (1e6, 9e5),
             NewVersions = newVersions,
