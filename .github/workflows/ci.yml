@@ -52,9 +52,14 @@ jobs:
         with:
           fetch-depth: 2
           persist-credentials: false
+      # Each revision needs the SDK that it names, and the base may name another.
+      - run: git show HEAD^1:global.json > "$RUNNER_TEMP/base-global.json"
       - uses: actions/setup-dotnet@v5
         with:
-          dotnet-version: 11.0.x
+          global-json-file: ${{ runner.temp }}/base-global.json
+      - uses: actions/setup-dotnet@v5
+        with:
+          global-json-file: global.json
       - run: dotnet build -c Release benchmarks/Regression
       - name: Compare the speed with the base
         shell: bash # Naming the shell sets pipefail, so tee does not hide a failure.
