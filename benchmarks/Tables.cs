@@ -1,15 +1,20 @@
 using BenchmarkDotNet.Configs;
+using BenchmarkDotNet.Jobs;
 using BenchmarkDotNet.Reports;
 using BenchmarkDotNet.Running;
+using WalSweep.Benchmarks.Reference;
 
 namespace WalSweep.Benchmarks;
 
 /// <summary>
-/// Runs the benchmark classes; with <c>--save</c>, the table of each class that was run goes to the processor's baselines.
+/// Runs the benchmark classes in turns with the reference. With <c>--save</c>, each class's table goes to the processor's baselines.
 /// </summary>
 internal static class Tables
 {
     private const string _save = "--save";
+
+    /// <summary>Wide enough for the longest name of a version.</summary>
+    private const int _widestParameter = 40;
 
     /// <summary>These only print something, and run no benchmark.</summary>
     private static readonly string[] _queries = ["--help", "--version", "--info", "--list"];
@@ -18,8 +23,10 @@ internal static class Tables
     /// <returns>0, or 1 if no benchmark ran or one failed. A failed table is not saved.</returns>
     public static int Run(string[] arguments)
     {
-        // Wide enough for the longest name of a version.
-        var config = DefaultConfig.Instance.WithSummaryStyle(SummaryStyle.Default.WithMaxParameterColumnWidth(40));
+        var config = DefaultConfig.Instance
+            .WithSummaryStyle(SummaryStyle.Default.WithMaxParameterColumnWidth(_widestParameter))
+            .AddJob(Job.Default.WithEngineFactory(new ReferenceEngineFactory()).AsMutator())
+            .AddColumn(ReferenceColumn.All);
         var summaries = BenchmarkSwitcher.FromAssembly(typeof(Tables).Assembly)
             .Run([.. arguments.Where(argument => argument != _save)], config).ToList();
         var isQuery = arguments.Any(argument => _queries.Contains(argument.Split('=')[0], StringComparer.OrdinalIgnoreCase));
@@ -50,7 +57,7 @@ internal static class Tables
         var type = summary.BenchmarksCases[0].Descriptor.Type;
         var table = File.ReadAllText(Path.Combine(summary.ResultsDirectoryPath, $"{type.FullName}-report-github.md"));
         var path = Path.Combine(folder, type.Name + ".md");
-        File.WriteAllText(path, table.ReplaceLineEndings("\n"));
+        File.WriteAllText(path, $"{table.ReplaceLineEndings("\n")}\n{new ReferenceWork().Describe()}\n");
         Console.WriteLine($"// wrote {path}");
     }
 }
