@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using System.Runtime.Intrinsics.X86;
 
 namespace WalSweep.Engine;
 
@@ -7,11 +6,14 @@ namespace WalSweep.Engine;
 /// A 128-bit hash of a list of numbers: NH, from Black et al., "UMAC: Fast and Secure Message Authentication", without the carries between
 /// its halves. For random keys, two lists of n numbers collide with a probability of at most n · 2⁻⁶⁴.
 /// </summary>
-internal struct Fingerprint
+/// <remarks>It is fast only in registers. So a method that is not inlined gets no reference to one, but returns a hash to add.</remarks>
+internal struct Fingerprint()
 {
     /// <summary>Enough for a trial with the most terms.</summary>
-    private static readonly (ulong One, ulong Other)[] _keys = [.. Enumerable.Range(0, 2048).Select(KeysOf)];
+    private static readonly (ulong One, ulong Other)[] _allKeys = [.. Enumerable.Range(0, 2048).Select(KeysOf)];
 
+    // Precompiled code calls the runtime for a static field.
+    private readonly (ulong One, ulong Other)[] _keys = _allKeys;
     private int _used;
     private ulong _low, _high;
 
@@ -27,15 +29,20 @@ internal struct Fingerprint
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public void Add(double one, double other)
+    public void Add(double one, double other) => Add(BitConverter.DoubleToInt64Bits(one), BitConverter.DoubleToInt64Bits(other));
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public void Add(double one, long other) => Add(BitConverter.DoubleToInt64Bits(one), other);
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public void Add(StateHash part) => Add((long)part.Low, (long)part.High);
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public void Add(long one, long other)
     {
         ref readonly var keys = ref _keys[_used++];
-        var first = BitConverter.DoubleToUInt64Bits(one) + keys.One;
-        var second = BitConverter.DoubleToUInt64Bits(other) + keys.Other;
-
-        // Multiplying twice is faster than the low half of BigMul, which comes back through memory.
-        _low += first * second;
-        _high += Bmi2.X64.IsSupported ? Bmi2.X64.MultiplyNoFlags(first, second) : Math.BigMul(first, second, out _);
+        _high += Math.BigMul((ulong)one + keys.One, (ulong)other + keys.Other, out var low);
+        _low += low;
     }
 
     /// <summary>Packs up to eight flags into a number.</summary>

@@ -195,7 +195,7 @@ internal sealed class SequenceSearch(SeenStates seenBeforeStep, CancellationToke
 
         var print = new Fingerprint();
         print.Add((2 * _job.SpaceNumber) + (_job.Space.SparesReplicas ? 1 : 0), (stepsLeft * 256) + lostDisks);
-        trial.AddFutureTo(ref print, atS);
+        print.Add(trial.HashOfFuture(atS));
         return print.Value;
     }
 

@@ -42,9 +42,10 @@ public partial struct TrialState
         }
     }
 
-    /// <summary>Two trials that add the same numbers keep and break the same promises, whatever steps follow from that time on.</summary>
-    internal readonly void AddFutureTo(ref Fingerprint print, double atS)
+    /// <summary>Two trials with the same hash keep and break the same promises, whatever steps follow from that time on.</summary>
+    internal readonly StateHash HashOfFuture(double atS)
     {
+        var print = new Fingerprint();
         var flags = Fingerprint.Flags(
             Commit.BlocksWrites, Full, ControlPlaneDown, Role.Serves, Role.IsFenced, Commit.Advances, Slowed, HasRefusedRebuild);
         print.Add(atS, flags + (256 * (Primary + (8 * (Wal.Pins + (64 * (PacingNodes + (32 * StaleNodes))))))));
@@ -66,22 +67,31 @@ public partial struct TrialState
         Head.AddTo(ref print, sinceS: atS - (2 * RoundTripS));
         for (var node = 0; node <= ReplicaCount; node++)
         {
-            AddNode(ref print, in Replicas[node], atS);
+            print.Add(HashOfNode(in Replicas[node], atS));
             if (Replicas[node] is { KeptOldData: true, IsRebuild: true })
             {
-                print.Add(OldData[node].Position, OldData[node].BaseLsn);
-                OldData[node].Content.AddTo(ref print, withHeldLsn: TermCount > 1 && atS < Replicas[node].BrokenAtS + Parameters.FsyncS);
+                print.Add(HashOfOldData(node, atS));
             }
         }
 
-        AddRareParts(ref print, atS);
+        print.Add(HashOfRareParts(atS));
+        return print.Value;
+    }
+
+    private readonly StateHash HashOfOldData(int node, double atS)
+    {
+        var print = new Fingerprint();
+        print.Add(OldData[node].Position, OldData[node].BaseLsn);
+        OldData[node].Content.AddTo(ref print, withHeldLsn: TermCount > 1 && atS < Replicas[node].BrokenAtS + Parameters.FsyncS);
+        return print.Value;
     }
 
     /// <summary>The time that the primary's next timer counts from, other than the end of its lease.</summary>
     private readonly double TimerStartS(double atS) => Role.IsLost ? Branchless.Max(Role.AskFromS, atS) : Role.Runs ? 0 : Role.HeardSinceS;
 
-    private readonly void AddNode(ref Fingerprint print, in Replica node, double atS)
+    private readonly StateHash HashOfNode(in Replica node, double atS)
     {
+        var print = new Fingerprint();
         var isPrimary = node.State == ReplicaState.Primary;
         var hasOldData = node.KeptOldData && node.IsRebuild;
         var flags = Fingerprint.Flags(node.Pinned, node.Live, node.Known || isPrimary, node.DiskValid, node.Blank, hasOldData);
@@ -92,7 +102,7 @@ public partial struct TrialState
         if (isPrimary && Outcome.Promotions == 0)
         {
             // The first primary's other fields are set when it is replaced.
-            return;
+            return print.Value;
         }
 
         var rejoin = node.Known ? 0 : 1 + (2 * (int)node.Route) + (node.RestartUnnoticed ? 8 : 0);
@@ -124,12 +134,15 @@ public partial struct TrialState
 
         if (node.HasSession)
         {
-            AddSession(ref print, in node);
+            print.Add(HashOfSession(in node));
         }
+
+        return print.Value;
     }
 
-    private static void AddSession(ref Fingerprint print, in Replica node)
+    private static StateHash HashOfSession(in Replica node)
     {
+        var print = new Fingerprint();
         print.Add(node.Position.SinceS, node.Position.RatePerS);
         print.Add(node.StateSinceS, node.SessionStart);
         print.Add(node.Interrupt.AtS, node.Interrupt.Rank);
@@ -148,11 +161,14 @@ public partial struct TrialState
             print.Add(node.AskedHeadPerS, node.AskedReplayPerS);
             print.Add(node.GivesUpAtS, Fingerprint.Flags(node.AskedCanCopy, node.AskedIsNeeded, node.AskedCommitting));
         }
+
+        return print.Value;
     }
 
     /// <summary>The limit on writes in flight, estimates, and what exists only after the first term.</summary>
-    private readonly void AddRareParts(ref Fingerprint print, double atS)
+    private readonly StateHash HashOfRareParts(double atS)
     {
+        var print = new Fingerprint();
         if (InFlight.IsWatched)
         {
             print.Add(InFlight.LimitPerS, InFlight.StoppedAtS);
@@ -185,6 +201,8 @@ public partial struct TrialState
                 print.Add(stale.LimitLsn, stale.CommittedLsn);
             }
         }
+
+        return print.Value;
     }
 
     /// <summary>Copies the bytes from one field of another state up to a later one.</summary>

@@ -43,7 +43,7 @@ public sealed class FingerprintTests
     [InlineData(typeof(Term))]
     public void Every_field_is_in_the_fingerprint_or_has_a_reason_not_to_be(Type type)
     {
-        var source = Golden.Read("src/Engine/Sequences/TrialState.Future.cs").Split("void AddFutureTo(")[1];
+        var source = Golden.Read("src/Engine/Sequences/TrialState.Future.cs").Split("StateHash HashOfFuture(")[1];
         var used = Regex.Matches(Regex.Replace(source, "//.*", ""), @"\w+").Select(word => word.Value);
         var fields = type.GetFields(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic)
             .Select(field => Regex.Match(field.Name, @"\w+").Value);
@@ -56,11 +56,10 @@ public sealed class FingerprintTests
         var p = ScenarioParameters.For([], p => p with { Replicas = ScenarioParameters.MaxReplicas });
         var restarts = Enumerable.Range(1, Term.Most - 1)
             .SelectMany(number => (Fault[])[new(10 * number, FaultKind.Crash), new((10 * number) + 1, FaultKind.RestartSameAddress)]);
-        var (trial, print) = (new TrialState(), new Fingerprint());
+        var trial = new TrialState();
         ProtocolVersion.V15.Start(in p, ref trial);
         PausingTrial.Continue(ProtocolVersion.V15, [.. restarts], pauseS: 1000, ref trial);
-        trial.AddFutureTo(ref print, 1000);
         Assert.Equal(Term.Most, trial.TermCount);
-        Assert.NotEqual(default, print.Value);
+        Assert.NotEqual(default, trial.HashOfFuture(1000));
     }
 }

@@ -58,12 +58,13 @@ public struct LogContent
         }
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal readonly void AddTo(ref Fingerprint print, bool withHeldLsn)
     {
-        print.Add(Count, withHeldLsn ? HeldLsn : 0);
+        print.Add(withHeldLsn ? HeldLsn : 0, Count);
         for (var index = 0; index < Count; index++)
         {
-            print.Add(_parts[index].Term, _parts[index].LastLsn);
+            print.Add(_parts[index].LastLsn, _parts[index].Term);
         }
     }
 

@@ -137,6 +137,7 @@ internal struct HeadHistory
     }
 
     /// <summary>Adds the motions from a time on. If the head stood still at that time, it does not matter since when.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal readonly void AddTo(ref Fingerprint print, double sinceS)
     {
         for (var number = NumberAt(sinceS); number < _count; number++)

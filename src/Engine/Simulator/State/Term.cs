@@ -132,7 +132,8 @@ internal struct Stretches
     }
 
     /// <summary>A fingerprint takes numbers in pairs, so the count needs a partner.</summary>
-    public readonly void AddTo(ref Fingerprint print, double partner)
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public readonly void AddTo(ref Fingerprint print, int partner)
     {
         print.Add(_count, partner);
         for (var index = 0; index < _count; index++)
