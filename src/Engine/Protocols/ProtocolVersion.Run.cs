@@ -131,6 +131,9 @@ public abstract partial class ProtocolVersion
                 case Scope.Failover:
                     Simulator<TRules, FailoverScope, NoObserver>.Run(in scenario, ref state);
                     break;
+                case Scope.Judged:
+                    Simulator<TRules, JudgedScope, NoObserver>.Run(in scenario, ref state);
+                    return;
             }
 
             // Only the full scope measures the WAL in flight. That seldom makes the peak, so it is cheapest to run those trials again.

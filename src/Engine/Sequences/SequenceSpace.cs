@@ -48,7 +48,7 @@ internal sealed class SequenceSpace
     public int BrokenBy(ReadOnlySpan<Fault> sequence)
     {
         var state = default(TrialState);
-        Version.Run(new Scenario(in Parameters, TimelineOf(sequence)), Scope.Full, ref state);
+        Version.Run(new Scenario(in Parameters, TimelineOf(sequence)), Scope.Judged, ref state);
         return Promises.BrokenIn(in state);
     }
 

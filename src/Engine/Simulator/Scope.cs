@@ -71,6 +71,18 @@ internal readonly struct FullScope : IScope
     public static bool Pauses => false;
 }
 
+/// <summary>Every scenario, for a caller that only asks which <see cref="Promises"/> the trial breaks.</summary>
+internal readonly struct JudgedScope : IScope
+{
+    public static bool OneFaultyReplica => false;
+
+    public static bool Failovers => true;
+
+    public static bool AllRules => true;
+
+    public static bool Pauses => false;
+}
+
 /// <summary>Every scenario, for a <see cref="PausingTrial"/>.</summary>
 internal readonly struct PausingScope : IScope
 {
@@ -102,6 +114,9 @@ internal enum Scope : byte
     TwoReplicas,
     Failover,
     Full,
+
+    /// <summary>As <see cref="Full"/>, without the measures.</summary>
+    Judged,
 }
 
 /// <summary>Chooses among the scopes.</summary>
@@ -154,9 +169,9 @@ internal static class Scopes
             : Scope.Failover;
     }
 
-    /// <summary>Whether a scope fills the whole outcome. A search needs only what <see cref="Promises"/> reads of it.</summary>
+    /// <summary>Whether a scope fills the whole outcome. A search or a judged trial needs only what <see cref="Promises"/> reads of it.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static bool Measures<TScope>() => typeof(TScope) != typeof(SearchScope);
+    public static bool Measures<TScope>() => typeof(TScope) != typeof(SearchScope) && typeof(TScope) != typeof(JudgedScope);
 
     /// <summary>
     /// Like <see cref="Of"/>, for callers that read only the outcome. A harmless spike changes how far its replica lags, but not

@@ -146,7 +146,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     }
 
     // Not inlined, because this loop uses much of the JIT's inlining budget. Once that is used up, the JIT calls even the smallest
-    // methods, and a trial takes up to 30 % longer. To see that, set DOTNET_JitDisasm=RunToEnd and look for calls of getters.
+    // methods, and a trial takes up to 25 % longer. To see that, set DOTNET_JitDisasm=RunToEnd and look for calls of getters.
     [MethodImpl(MethodImplOptions.NoInlining)]
     private void RunToEnd(ReadOnlySpan<Fault> timeline)
     {
@@ -369,7 +369,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
             _s.Outcome.ExposedS += Committing ? lengthS : ExposedSeconds(lengthS);
         }
 
-        if (TScope.AllRules)
+        if (Scopes.Measures<TScope>() && TScope.AllRules)
         {
             MeasureInFlight(untilS);
         }

@@ -21,7 +21,7 @@ public sealed class ScopeTests
         var (timeline, varied) = (new Fault[ScenarioSource.TimelineCapacity], new double[source.VariedCount]);
         var random = new Random(TestSample.Seed + 22);
         var (state, watched, invariants) = (new TrialState(), new TrialState(), new InvariantObserver());
-        var seen = new int[Enum.GetValues<Scope>().Length];
+        var seen = new int[(int)Scope.Full + 1];
         for (var index = 0; index < Scenarios; index++)
         {
             var faults = source.Draw(index, out var parameters, timeline, varied, out _);
@@ -72,6 +72,35 @@ public sealed class ScopeTests
 
             Assert.Equal(OutcomeText.Of(full.Result), OutcomeText.Of(narrow.Result));
         }
+    }
+
+    [Fact]
+    public void A_trial_without_measures_has_the_same_events_and_breaks_the_same_promises()
+    {
+        var (full, judged) = (new TrialState(), new TrialState());
+        var brokenInAny = 0;
+        for (var index = 0; index < Scenarios; index++)
+        {
+            var random = new Random(TestSample.Seed + index);
+            var drawn = new RandomFailovers(random.Next()).Next();
+            var parameters = drawn.Parameters;
+            parameters.RebuildTail = (RebuildTail)random.Next(4);
+            parameters.RebuildTarget = (RebuildTarget)random.Next(2);
+            parameters.WalSlowBytes = random.Next(4) == 0 ? parameters.WalCapacityBytes / 2 : double.PositiveInfinity;
+            var scenario = new Scenario(in parameters, drawn.Timeline);
+            var version = ProtocolVersion.All[index % ProtocolVersion.All.Count];
+
+            version.Run(in scenario, Scope.Full, ref full);
+            version.Run(in scenario, Scope.Judged, ref judged);
+
+            Assert.Equal(CourseOf(in full), CourseOf(in judged));
+            brokenInAny |= Promises.BrokenIn(in full);
+        }
+
+        Assert.Equal(Promises.OfData, brokenInAny & Promises.OfData);
+
+        static (int, int, double, double) CourseOf(in TrialState trial) =>
+            (Promises.BrokenIn(in trial), trial.Result.Events, trial.NowS, trial.Result.LostEntries);
     }
 
     [Fact]

@@ -65,7 +65,7 @@ internal sealed class RandomSequences(ulong seed, SequenceShape shape = Sequence
         var repairs = _length == 0 ? 0 : _open.Repairs(space.AfterWaitS(Steps[^1].TimeS), _timeline.AsSpan(_length));
         try
         {
-            space.Version.Run(new Scenario(in space.Parameters, _timeline.AsSpan(0, _length + repairs)), Scope.Full, ref _trial);
+            space.Version.Run(new Scenario(in space.Parameters, _timeline.AsSpan(0, _length + repairs)), Scope.Judged, ref _trial);
         }
         catch (ModelViolationException violation)
         {

@@ -14,6 +14,32 @@ public sealed class RandomSearchTests
     private const string _slow = """ "latency": "10ms", "fsync": "40ms", "write_rate": "100/s" """;
 
     [Fact]
+    [Sampled]
+    public void A_sequence_breaks_the_same_promises_in_a_trial_with_all_measures()
+    {
+        var config = ConfigReader.ParseChanged($$"""{ "name": "t", "count": 1, "parameters": { {{_payloads}} } }""", "t", []);
+        var plan = CheckPlan.Of(config, ProtocolVersion.All);
+        var sequences = new RandomSequences((ulong)TestSample.Seed);
+        var measured = new TrialState();
+        var brokenInAny = 0;
+        for (var draw = 0; draw < TestSample.Size(small: 32, full: 2_000); draw++)
+        {
+            var version = plan.Versions[draw % plan.Versions.Count];
+            var space = plan.SpaceOf(version, (Durability)(draw % 3), plan.ClusterSpace.Random(draw));
+            for (var number = 256 * draw; number < 256 * (draw + 1); number++)
+            {
+                var broken = sequences.Try(space, number);
+                Fault[] timeline = sequences.Steps.IsEmpty ? [] : space.TimelineOf(sequences.Steps);
+                version.Run(new Scenario(in space.Parameters, timeline), Scope.Full, ref measured);
+                Assert.Equal(Promises.BrokenIn(in measured), broken);
+                brokenInAny |= broken;
+            }
+        }
+
+        Assert.Equal(Promises.All, brokenInAny & Promises.All);
+    }
+
+    [Fact]
     [Heavy]
     public void V1_5_needs_the_lease_as_a_fourth_rule()
     {
