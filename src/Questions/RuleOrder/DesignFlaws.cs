@@ -89,7 +89,9 @@ internal sealed class DesignFlaws(SweepConfig config, int faults, DesignJudge[] 
             return known is null;
         }
 
-        if (_undecidedSearches >= _mostUndecidedSearches || Recall(design, promises) is not null)
+        // Any flaw will do, and a scenario takes far longer to set up than a sequence.
+        var cheapestFirst = _remembered.OrderBy(flaw => flaw.Sequence is null);
+        if (_undecidedSearches >= _mostUndecidedSearches || Recall(cheapestFirst, design, promises) is not null)
         {
             return false;
         }
@@ -106,7 +108,7 @@ internal sealed class DesignFlaws(SweepConfig config, int faults, DesignJudge[] 
             return known;
         }
 
-        var flaw = Recall(design, promises);
+        var flaw = Recall(_remembered, design, promises);
         if (flaw is null && !_searchedBriefly.TryGetValue((design, promises), out flaw))
         {
             flaw = Search(design, promises, Math.Min(faults, FewFaults));
@@ -129,7 +131,7 @@ internal sealed class DesignFlaws(SweepConfig config, int faults, DesignJudge[] 
         return plan with { Versions = [variant], Faults = faults, LostDisks = LostDisks };
     }
 
-    private Flaw? Recall(Design design, int promises) => _remembered.Where(flaw => flaw.Breaks(promises))
+    private Flaw? Recall(IEnumerable<Flaw> flaws, Design design, int promises) => flaws.Where(flaw => flaw.Breaks(promises))
         .Select(flaw => Repeat(flaw, design)).FirstOrDefault(flaw => flaw is not null);
 
     /// <summary>The same steps at the same times.</summary>

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Studies;
@@ -18,53 +19,31 @@ internal sealed class DesignJudge(ScenarioSet scenarios, Lab lab)
     ];
 
     private readonly ScenarioSet _own = scenarios with { SkipsBestEffort = scenarios.Config.Durability.Modes.Count > 1 };
+    private readonly ConcurrentDictionary<(Design Design, bool InFailovers), ExperimentResult> _results = [];
 
-    private ScenarioSet Failovers => _own.WithFailingPrimary();
+    private ScenarioSet Failovers => field ??= _own.WithFailingPrimary();
 
-    public BothResults this[Design design]
-    {
-        get
-        {
-            Prepare([design]);
-            return new(Run(design, _own), Run(design, Failovers));
-        }
-    }
+    public BothResults this[Design design] => new(Run(design, inFailovers: false), Run(design, inFailovers: true));
 
     /// <summary>Simulates several designs at once. The slower set comes first, so that the threads end together.</summary>
     public void Prepare(IEnumerable<Design> designs)
     {
-        var runs = from set in new[] { Failovers, _own }.Distinct() from design in designs.Distinct() select (Design: design, Set: set);
-        lab.Map([.. runs], run => Run(run.Design, run.Set));
+        bool[] sets = Failovers.IsSafetyTest ? [true, false] : [false];
+        var runs = from inFailovers in sets from design in designs.Distinct() select (Design: design, InFailovers: inFailovers);
+        lab.Map([.. runs], run => Run(run.Design, run.InFailovers));
     }
 
     /// <summary>The share of scenarios that break a promise: with a failing primary, if it is a promise of safety.</summary>
-    public double ShareThatBreaks(Design design, Promise promise) => this[design][ShareOf(promise)];
+    public double ShareThatBreaks(Design design, Promise promise) => ResultFor(design, ShareOf(promise))[ShareOf(promise)];
 
     public long? FirstThatBreaks(Design design, Promise promise) =>
-        _own.Start + this[design].For(ShareOf(promise)).Trials!.FirstWith(ShareOf(promise));
+        _own.Start + ResultFor(design, ShareOf(promise)).Trials!.FirstWith(ShareOf(promise));
 
-    public Measure? MeasureOf(Promise promise) => Measure.For(promise, Failovers.IsSafetyTest);
-
-    /// <summary>The measures of a report's verdict.</summary>
-    public IEnumerable<Contrast> Compare(BothResults own, BothResults rival)
+    /// <summary>How much more often a design breaks a promise than a rival does; null unless that is clear.</summary>
+    public Contrast? HarmOf(Design design, Design rival, Promise promise)
     {
-        Measure[] twins = Failovers.IsSafetyTest
-            ? [Measure.Lost, Measure.Leaked]
-            : [Measure.LostInTest, Measure.LeakedInTest, Measure.StuckInTest, Measure.WithoutWritesInTest];
-        var otherStall = _own.Config.CanStopServing ? Measure.Blocked : Measure.WithoutWrites;
-
-        // The safety test has a twin of its own for the time without writes.
-        ExperimentResult For(BothResults results, Measure measure) =>
-            measure == Measure.WithoutWrites ? results.AsSwept : results.For(measure);
-
-        // A plan must see every way to break the promise, so lost payloads count as lost writes here.
-        Contrast ContrastIn(Measure measure)
-        {
-            var counted = measure.IsLostWrites ? Measure.LostEntriesOrPayloads : measure;
-            return For(own, measure).Against(For(rival, measure), counted) with { Measure = measure };
-        }
-
-        return Measure.OfVerdict.Except([.. twins, otherStall, Measure.TwoPrimariesPossible]).Select(ContrastIn);
+        var contrast = Measure.For(promise, Failovers.IsSafetyTest) is { } measure ? ContrastIn(measure, design, rival) : null;
+        return contrast is { IsGain: false, Weight: > Weight.None } ? contrast : null;
     }
 
     /// <summary>What a design gains and pays against the one before it.</summary>
@@ -89,14 +68,37 @@ internal sealed class DesignJudge(ScenarioSet scenarios, Lab lab)
     private static Measure ShareOf(Promise promise) =>
         promise == Promise.Lost ? Measure.LostEntriesOrPayloads : Measure.For(promise) ?? Measure.LeftWithoutPrimary;
 
-    private ExperimentResult Run(Design design, ScenarioSet set) => lab.Get(new Experiment(design.AsVariant(), set, _measures).Paired());
+    private ExperimentResult Run(Design design, bool inFailovers) => _results.GetOrAdd(
+        (design, inFailovers), _ => lab.Get(new Experiment(design.AsVariant(), inFailovers ? Failovers : _own, _measures).Paired()));
+
+    /// <summary>Simulates only the set that has the measure. The safety test has a twin of its own for the time without writes.</summary>
+    private ExperimentResult ResultFor(Design design, Measure measure) =>
+        Run(design, inFailovers: measure.IsOfFailovers && measure != Measure.WithoutWrites);
+
+    private Contrast ContrastIn(Measure measure, Design design, Design rival)
+    {
+        // A plan must see every way to break the promise, so lost payloads count as lost writes here.
+        var counted = measure.IsLostWrites ? Measure.LostEntriesOrPayloads : measure;
+        return ResultFor(design, measure).Against(ResultFor(rival, measure), counted) with { Measure = measure };
+    }
+
+    /// <summary>The measures of a report's verdict.</summary>
+    private IEnumerable<Contrast> Compare(Design design, Design rival)
+    {
+        Measure[] twins = Failovers.IsSafetyTest
+            ? [Measure.Lost, Measure.Leaked]
+            : [Measure.LostInTest, Measure.LeakedInTest, Measure.StuckInTest, Measure.WithoutWritesInTest];
+        var otherStall = _own.Config.CanStopServing ? Measure.Blocked : Measure.WithoutWrites;
+        var measures = Measure.OfVerdict.Except([.. twins, otherStall, Measure.TwoPrimariesPossible]);
+        return measures.Select(measure => ContrastIn(measure, design, rival));
+    }
 
     private Verdict VerdictOn(IReadOnlyList<Design> designs)
     {
         Prepare(designs);
         List<Alternative> alternatives = [.. designs.Select((_, index) => new Alternative($"design {index}", ""))];
-        var results = alternatives.Zip(designs).ToDictionary(pair => pair.First, pair => this[pair.Second]);
-        return new(alternatives, (one, rival) => Compare(results[one], results[rival]));
+        var designOf = alternatives.Zip(designs).ToDictionary();
+        return new(alternatives, (one, rival) => Compare(designOf[one], designOf[rival]));
     }
 }
 

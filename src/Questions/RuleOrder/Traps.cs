@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Measures;
+using WalSweep.Sweep.Running;
 
 namespace WalSweep.Questions.RuleOrder;
 
@@ -16,51 +17,57 @@ internal sealed record Trap(
 /// <summary>Adds each rule alone to a design, and looks for the rule that undoes its harm.</summary>
 internal sealed class Traps(DesignJudge samples, DesignFlaws? flaws, CancellationToken stop)
 {
-    /// <summary>The traps of one design. <paramref name="kept"/> are the promises that it is known to keep.</summary>
+    private readonly HashSet<ChangeSet> _named = [];
+
+    /// <summary>
+    /// The traps of one design, without the rules that an earlier call has named. <paramref name="kept"/> are the promises that the design
+    /// is known to keep.
+    /// </summary>
     public IEnumerable<Trap> Of(Design design, int afterSteps, int kept, List<ChangeSet> changes)
     {
         var open = changes.FindAll(change => change.Kind != ChangeKind.Tuning && design.With(change) != design);
-        samples.Prepare([design, .. open.Select(change => design.With(change))]);
-        foreach (var rule in open)
+        var suspects = open.FindAll(rule => !_named.Contains(rule));
+        samples.Prepare([design, .. suspects.Select(rule => design.With(rule))]);
+        foreach (var rule in suspects)
         {
             var harmed = design.With(rule);
-            if (HarmsOf(harmed, design, kept) is not [var (promise, harm), ..])
+            if (GravestHarmOf(harmed, design, kept) is not var (promise, harm))
             {
                 continue;
             }
 
-            samples.Prepare(open.Select(other => harmed.With(other)));
             List<ChangeSet> cures =
             [
-                .. open.Where(other => !HarmsOf(harmed.With(other), design, kept).Exists(left => left.Promise == promise))
+                .. open.Where(other => !Harms(harmed.With(other), design, kept, promise))
                     .OrderBy(other => samples.ShareThatBreaks(harmed.With(other), promise)),
             ];
             if (cures.Count > 0)
             {
+                _named.Add(rule);
                 var cured = harmed.With(cures[0]);
                 yield return new(rule, afterSteps, promise, harm, cures, Shortest(promise, harmed, design, cured));
             }
         }
     }
 
-    private List<(Promise Promise, Contrast? Harm)> HarmsOf(Design changed, Design before, int kept)
+    /// <summary>A harm in the sample comes before one that only a sequence shows.</summary>
+    private (Promise Promise, Contrast? Harm)? GravestHarmOf(Design changed, Design before, int kept)
     {
-        var prices = samples.Compare(samples[changed], samples[before])
-            .Where(one => one is { IsGain: false, Weight: > Weight.None }).ToList();
-        List<(Promise, Contrast?)> harms =
-        [
-            .. from promise in Promises.InOrder
-               from price in prices
-               where price.Measure == samples.MeasureOf(promise)
-               select (promise, price),
-        ];
-        if (kept != 0 && flaws!.QuickFlawOf(changed, kept) is { Sequence: { } sequence })
+        foreach (var promise in Promises.InOrder)
         {
-            harms.Add((sequence.Promise, null));
+            if (samples.HarmOf(changed, before, promise) is { } harm)
+            {
+                return (promise, harm);
+            }
         }
 
-        return harms;
+        return BrokenBySequence(changed, kept) is { } broken ? (broken, null) : null;
     }
+
+    private bool Harms(Design changed, Design before, int kept, Promise promise) =>
+        samples.HarmOf(changed, before, promise) is not null || (Promises.Has(kept, promise) && BrokenBySequence(changed, kept) == promise);
+
+    private Promise? BrokenBySequence(Design design, int kept) => kept == 0 ? null : flaws!.QuickFlawOf(design, kept)?.Sequence?.Promise;
 
     /// <summary>
     /// The first of the shortest sequences that break a promise under a design, but under neither of two others. The search of
@@ -73,16 +80,20 @@ internal sealed class Traps(DesignJudge samples, DesignFlaws? flaws, Cancellatio
             return null;
         }
 
-        var (plan, search) = (flaws.PlanOf(harmed), new SequenceSearch(new(sizeBits: 12), stop));
-        bool Breaks(SequenceSpace space, Fault[] steps) => (space.BrokenBy(steps) & Promises.Only(promise)) != 0;
-        var found = from length in Enumerable.Range(1, Math.Min(plan.Faults, DesignFlaws.FewFaults))
-                    from mode in plan.Modes
-                    from cluster in plan.Clusters
-                    let spaces = Array.ConvertAll([harmed, before, cured], design => plan.SpaceOf(design.AsVariant(), mode, cluster))
-                    from steps in Sequences(search, spaces[0], length)
-                    where Breaks(spaces[0], steps) && !Breaks(spaces[1], steps) && !Breaks(spaces[2], steps)
-                    select new Counterexample(plan.Versions[0], promise, cluster, spaces[0], steps);
-        return found.FirstOrDefault();
+        var plan = flaws.PlanOf(harmed);
+        bool Breaks(SequenceSpace space, Fault[] steps) => Promises.Has(space.BrokenBy(steps), promise);
+        Counterexample? FirstOn(Durability mode, CheckCluster cluster, int length)
+        {
+            var spaces = Array.ConvertAll([harmed, before, cured], design => plan.SpaceOf(design.AsVariant(), mode, cluster));
+            var found = Sequences(new SequenceSearch(new(sizeBits: 12), stop), spaces[0], length)
+                .FirstOrDefault(steps => Breaks(spaces[0], steps) && !Breaks(spaces[1], steps) && !Breaks(spaces[2], steps));
+            return found is null ? null : new(plan.Versions[0], promise, cluster, spaces[0], found);
+        }
+
+        List<(Durability Mode, CheckCluster Cluster)> places = [.. from mode in plan.Modes from one in plan.Clusters select (mode, one)];
+        return Enumerable.Range(1, Math.Min(plan.Faults, DesignFlaws.FewFaults))
+            .SelectMany(length => InParallel.Map(places, place => FirstOn(place.Mode, place.Cluster, length), stop))
+            .FirstOrDefault(example => example is not null);
     }
 
     private IEnumerable<Fault[]> Sequences(SequenceSearch search, SequenceSpace space, int length)

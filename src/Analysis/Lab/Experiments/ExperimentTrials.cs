@@ -18,15 +18,17 @@ internal sealed class ExperimentTrials(Experiment experiment, Lab lab, bool shar
         var (scenarios, measures) = (experiment.Scenarios.Count, experiment.Tallied());
         var keptKeys = experiment.KeptPerTrial?.Select(measure => measure.Key).ToList();
         var kept = keptKeys is null ? null : new KeptTrials(measures.Where(measure => keptKeys.Contains(measure.Key)), scenarios);
-        var partSize = kept is null ? Math.Max(_leastPartSize, scenarios / _mostParts) : scenarios;
+        var partSize = Math.Max(_leastPartSize, scenarios / _mostParts);
         var trialsOf = TrialsOfParts();
         (Tally Tally, int[] Reasons) SimulatePart(int start)
         {
             var (tally, reasons) = (new Tally(measures, trials: scenarios), new int[_causeCount]);
+            var next = start;
             foreach (var block in SimulatedBlock.Of(trialsOf(start, Math.Min(partSize, scenarios - start))))
             {
                 tally.Add(block);
-                kept?.Add(block);
+                kept?.Set(next, block);
+                next += block.Count;
                 CountReasons(block, reasons);
                 lab.Progress.AddDone(block.Count);
             }

@@ -1,7 +1,7 @@
 namespace WalSweep.Analysis.Measures;
 
 /// <summary>The values of some measures in each trial, for a paired test against trials that are simulated at another time.</summary>
-internal sealed class KeptTrials(IEnumerable<Measure> measures, int capacity)
+internal sealed class KeptTrials(IEnumerable<Measure> measures, int count)
 {
     private const int _chunkLength = 512;
 
@@ -10,30 +10,27 @@ internal sealed class KeptTrials(IEnumerable<Measure> measures, int capacity)
 
     private readonly Dictionary<string, Column> _columns = measures.ToDictionary(
         measure => measure.Key,
-        measure => new Column(measure.Value!, new byte[measure.IsShare ? capacity : 0], new double[measure.IsShare ? 0 : capacity]));
-
-    private int _count;
+        measure => new Column(measure.Value!, new byte[measure.IsShare ? count : 0], new double[measure.IsShare ? 0 : count]));
 
     public bool Has(Measure measure) => _columns.ContainsKey(measure.Key);
 
-    public void Add(TrialBlock block)
+    /// <summary>Keeps a block's trials from this index on. Several threads may do so at once.</summary>
+    public void Set(int first, TrialBlock block)
     {
         foreach (var (value, flags, numbers) in _columns.Values)
         {
             var values = block[value];
             if (flags.Length == 0)
             {
-                values.CopyTo(numbers.AsSpan(_count));
+                values.CopyTo(numbers.AsSpan(first));
                 continue;
             }
 
             for (var index = 0; index < values.Length; index++)
             {
-                flags[_count + index] = double.IsNaN(values[index]) ? (byte)2 : (byte)values[index];
+                flags[first + index] = double.IsNaN(values[index]) ? (byte)2 : (byte)values[index];
             }
         }
-
-        _count += block.Count;
     }
 
     /// <summary>For a measure that is no share.</summary>
@@ -56,9 +53,9 @@ internal sealed class KeptTrials(IEnumerable<Measure> measures, int capacity)
     {
         var pairs = new PairedTally(measure);
         Span<double> own = stackalloc double[_chunkLength], other = stackalloc double[_chunkLength];
-        for (var first = 0; first < _count; first += _chunkLength)
+        for (var first = 0; first < count; first += _chunkLength)
         {
-            var length = Math.Min(_chunkLength, _count - first);
+            var length = Math.Min(_chunkLength, count - first);
             pairs.Add(_columns[measure.Key].Read(first, own[..length]), rival._columns[measure.Key].Read(first, other[..length]));
         }
 
