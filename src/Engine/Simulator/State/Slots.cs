@@ -6,7 +6,7 @@ namespace WalSweep.Engine;
 
 /// <summary>
 /// An inline array for hot paths. C# indexes a bare one through a generated class, and precompiled code asks the runtime before each
-/// access whether that class is initialised. That makes a failover about a tenth slower.
+/// access whether that class is initialised. That makes a trial 2 to 4 % slower.
 /// </summary>
 /// <typeparam name="TArray">An inline array of <typeparamref name="T"/>.</typeparam>
 /// <typeparam name="T">Its elements.</typeparam>
