@@ -5,10 +5,16 @@ using WalSweep.Sweep.Running;
 
 namespace WalSweep.Cli;
 
+internal interface IShownProgress : IProgressSink
+{
+    /// <summary>Prints a line that stays, above the progress.</summary>
+    void Say(string line);
+}
+
 /// <summary>Shows progress: a bar on a terminal, otherwise one line a minute.</summary>
 internal static class ProgressDisplay
 {
-    public static T Show<T>(TextWriter errors, bool isTerminal, Func<IProgressSink, T> work)
+    public static T Show<T>(TextWriter errors, bool isTerminal, Func<IShownProgress, T> work)
     {
         if (!isTerminal)
         {
@@ -20,7 +26,7 @@ internal static class ProgressDisplay
         return console.Progress()
             .AutoClear(true)
             .Columns(new ProgressBarColumn(), new TaskDescriptionColumn { Alignment = Justify.Left })
-            .Start(context => work(new Bar(context.AddTask("starting", maxValue: 1))));
+            .Start(context => work(new Bar(console, context.AddTask("starting", maxValue: 1))));
     }
 
     /// <summary>Says what a report is simulating, until it is disposed. A quick report says nothing.</summary>
@@ -39,11 +45,13 @@ internal static class ProgressDisplay
     }
 
     /// <summary>A line a minute, for logs.</summary>
-    internal sealed class PlainLines(TextWriter errors) : IProgressSink
+    internal sealed class PlainLines(TextWriter errors) : IShownProgress
     {
         private double _lastS;
 
         public TimeSpan Interval => TimeSpan.FromMinutes(1);
+
+        public void Say(string line) => new MessageWriter(errors).WriteLine(line);
 
         public void Report(in RunProgress progress)
         {
@@ -56,9 +64,11 @@ internal static class ProgressDisplay
         }
     }
 
-    private sealed class Bar(ProgressTask task) : IProgressSink
+    private sealed class Bar(IAnsiConsole console, ProgressTask task) : IShownProgress
     {
         public TimeSpan Interval => TimeSpan.FromMilliseconds(200);
+
+        public void Say(string line) => console.WriteLine(TerminalText.Plain(line));
 
         public void Report(in RunProgress progress)
         {

@@ -99,12 +99,16 @@ internal sealed class CheckVerb() : Verb("check", "walsweep check --protocols v2
         try
         {
             return ProgressDisplay.Show(streams.Errors, streams.ErrorsAreTerminal, progress =>
-                new SafetyJudge(plan, new() { MaxDegreeOfParallelism = threads, CancellationToken = interruption.Token })
+            {
+                var judge = new SafetyJudge(plan, new() { MaxDegreeOfParallelism = threads, CancellationToken = interruption.Token })
                 {
                     Progress = progress,
                     Announce = seconds => streams.Say(
                         seconds < _longS || streams.ErrorsAreTerminal ? [] : [$"This will take about {SafetyJudge.Roughly(seconds)}."]),
-                }.Run());
+                };
+                using var verdicts = new EarlyVerdicts(progress.Say, () => CheckText.VerdictsSoFar(judge.ResultsSoFar()));
+                return judge.Run();
+            });
         }
         catch (SearchTooLongException refusal)
         {

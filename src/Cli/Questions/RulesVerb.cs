@@ -77,7 +77,12 @@ internal sealed class RulesVerb() : Verb("rules", "walsweep rules boundaries --f
 
     private static RulesAnswer Answer(RulesQuestion question, int threads, Streams streams) => Interruption.Run(stop =>
         ProgressDisplay.Show(streams.Errors, streams.ErrorsAreTerminal, progress =>
-            new RulesStudy(question, new() { MaxDegreeOfParallelism = threads, CancellationToken = stop }) { Progress = progress }.Run()));
+        {
+            var options = new ParallelOptions { MaxDegreeOfParallelism = threads, CancellationToken = stop };
+            var study = new RulesStudy(question, options) { Progress = progress };
+            using var verdicts = new EarlyVerdicts(progress.Say, study.VerdictsSoFar);
+            return study.Run();
+        }));
 
     private static IEnumerable<string> Lines(RulesAnswer answer, string? folder, Streams streams) =>
     [

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Experiments;
@@ -67,6 +68,7 @@ internal sealed class RulesStudy
     private readonly DesignFlaws? _flaws, _flawsWithAllDisks;
     private readonly CancellationToken _stop;
     private readonly Stopwatch _clock = Stopwatch.StartNew();
+    private readonly ConcurrentQueue<string> _verdicts = [];
     private readonly Lock _turn = new();
     private readonly int _threads;
     private double _work;
@@ -89,6 +91,9 @@ internal sealed class RulesStudy
 
     public IProgressSink? Progress { get; init; }
 
+    /// <summary>What is known to break the start and the target. Any thread may ask during the study.</summary>
+    public IEnumerable<string> VerdictsSoFar() => _verdicts;
+
     /// <summary>Only the way, without what it leaves out.</summary>
     public Route FindRoute(int mostSteps = int.MaxValue)
     {
@@ -108,7 +113,7 @@ internal sealed class RulesStudy
     {
         // These come first, so that their sequences are shortest ones and not remembered ones.
         var (start, target) = (Design.Of(_question.From), Design.Of(_question.To));
-        var flaws = (_flaws?.Explain(start, Promises.OfSafety), _flaws?.Explain(target, Promises.OfSafety));
+        var flaws = (Explain(_question.From), Explain(_question.To));
         var route = start == target ? new Route(0, [], []) : FindRoute();
         List<RouteStep> steps = [new([], start), .. route.Steps];
         _reporting.Prepare(steps.Select(step => step.Design));
@@ -123,6 +128,17 @@ internal sealed class RulesStudy
             Traps = FindTraps(steps[..(1 + answer.SafetySteps)], route),
             Limits = _question.AsksForLimits ? FindLimits() : [],
         };
+    }
+
+    private Flaw? Explain(ProtocolVersion version)
+    {
+        var flaw = _flaws?.Explain(Design.Of(version), Promises.OfSafety);
+        if (flaw?.Promise is { } broken)
+        {
+            _verdicts.Enqueue(CheckText.Can(version, broken));
+        }
+
+        return flaw;
     }
 
     private List<(ParameterDefinition, SettingChange?, Effect?)> FindLimits()
@@ -175,7 +191,7 @@ internal sealed class RulesStudy
     {
         var traps = new Traps(_reporting, FlawsOf(route), _stop);
         var found = steps.SelectMany((step, at) => traps.Of(step.Design, at, at == steps.Count - 1 ? route.Kept : 0, _question.Changes));
-        return [.. found.DistinctBy(trap => trap.Rule)];
+        return [.. found];
     }
 
     /// <summary>The work of a whole study is not known in advance, so its total is a guess. A sample includes its safety test.</summary>

@@ -27,6 +27,19 @@ internal static class CheckText
         _ => "leave a replica unrecovered",
     };
 
+    public static string Can(ProtocolVersion version, Promise broken) => $"{version.Label} can {Harm(broken)}.";
+
+    /// <summary>The gravest promise that each version has broken. A promise is known to hold only at the end of the search.</summary>
+    public static IEnumerable<string> VerdictsSoFar(IReadOnlyList<VersionResult> results)
+    {
+        var hasSeveralModes = results.DistinctBy(result => result.Mode).Count() > 1;
+        foreach (var result in results.Where(result => result.Broken != 0))
+        {
+            var verdict = Can(result.Version, Promises.In(result.Broken).First());
+            yield return hasSeveralModes ? $"Under {Spelling.Of(result.Mode)}, {verdict}" : verdict;
+        }
+    }
+
     public static string Cell(VersionResult result, Promise promise)
     {
         if (result.Shortest[(int)promise] is { } example)

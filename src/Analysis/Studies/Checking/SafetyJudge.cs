@@ -28,6 +28,9 @@ internal sealed class SafetyJudge(CheckPlan plan, ParallelOptions options)
 
     private const int _fewestSeenBits = 12, _mostSeenBits = 20;
 
+    private readonly VersionSearch[] _subjects =
+        [.. plan.Modes.SelectMany(mode => plan.Versions.Select(version => new VersionSearch(plan, version, mode)))];
+
     private readonly SeenStates _seen = new(sizeBits: Math.Clamp((4 * plan.Faults) + 2, _fewestSeenBits, _mostSeenBits));
     private readonly ConcurrentBag<SequenceSearch> _idle = [];
     private readonly Stopwatch _clock = Stopwatch.StartNew();
@@ -43,13 +46,14 @@ internal sealed class SafetyJudge(CheckPlan plan, ParallelOptions options)
     /// <summary>Gets the expected seconds, once they are known.</summary>
     public Action<double>? Announce { get; init; }
 
+    /// <summary>Any thread may ask during the search. The examples are then valid, but not the counts.</summary>
+    public List<VersionResult> ResultsSoFar() => [.. _subjects.Select(subject => subject.Result)];
+
     /// <summary>After an interruption, returns what the finished lengths found.</summary>
     /// <exception cref="SearchTooLongException">The search would take more than a day.</exception>
     /// <exception cref="OperationCanceledException">It was interrupted before any length was finished.</exception>
     public CheckResult Run()
     {
-        VersionSearch[] subjects =
-            [.. plan.Modes.SelectMany(mode => plan.Versions.Select(version => new VersionSearch(plan, version, mode)))];
         var finishedLength = 0;
         var isInterrupted = false;
         try
@@ -57,7 +61,7 @@ internal sealed class SafetyJudge(CheckPlan plan, ParallelOptions options)
             var previous = default(Effort);
             for (var length = 1; length <= plan.Faults; length++)
             {
-                var effort = TryEverySequence(length, subjects);
+                var effort = TryEverySequence(length);
                 var isGrowthKnown = length > 1 && (effort.Work >= _workToEstimate || _expectedSequences > 0);
                 if (isGrowthKnown && length < plan.Faults)
                 {
@@ -68,43 +72,42 @@ internal sealed class SafetyJudge(CheckPlan plan, ParallelOptions options)
                 finishedLength = length;
             }
 
-            TryLongerSequences(subjects);
+            TryLongerSequences();
         }
         catch (OperationCanceledException) when (finishedLength > 0)
         {
             isInterrupted = true;
         }
 
-        List<VersionResult> results = [.. subjects.Select(subject => subject.Result)];
-        return CheckResult.WithNumberedClusters(plan, finishedLength, results) with { IsInterrupted = isInterrupted };
+        return CheckResult.WithNumberedClusters(plan, finishedLength, ResultsSoFar()) with { IsInterrupted = isInterrupted };
     }
 
     /// <summary>Random sequences, those that end with a lost disk, setbacks, and then the config's own scenarios.</summary>
-    private void TryLongerSequences(VersionSearch[] subjects)
+    private void TryLongerSequences()
     {
-        new RandomSearch(plan, options, Progress).Run(subjects);
-        var lostDiskSearches = TryLostDisks(subjects);
-        ShareExamples([.. lostDiskSearches, .. subjects], subjects);
+        new RandomSearch(plan, options, Progress).Run(_subjects);
+        var lostDiskSearches = TryLostDisks();
+        ShareExamples([.. lostDiskSearches, .. _subjects]);
         if (plan.SetbackPlan() is { } setbacks)
         {
-            new RandomSearch(setbacks, options, progress: null).Run(subjects);
-            ShareExamples([.. subjects], subjects);
+            new RandomSearch(setbacks, options, progress: null).Run(_subjects);
+            ShareExamples([.. _subjects]);
         }
 
         if (plan.Sweep is { } sweep)
         {
-            new SweepSearch(plan, sweep, options).Run(subjects);
+            new SweepSearch(plan, sweep, options).Run(_subjects);
         }
     }
 
     /// <summary>Every version meets the faults that harm another, so that none looks safer by luck.</summary>
-    private static void ShareExamples(List<VersionSearch> finders, VersionSearch[] subjects)
+    private void ShareExamples(List<VersionSearch> finders)
     {
         var results = finders.ConvertAll(finder => finder.Result);
         var examples = results.SelectMany(result => result.Shortest.Concat(result.ShortestWithoutLostDisk)).OfType<Counterexample>();
         foreach (var example in examples.OrderBy(example => example.Steps.Length))
         {
-            foreach (var subject in subjects)
+            foreach (var subject in _subjects)
             {
                 subject.Repeat(example);
             }
@@ -112,22 +115,22 @@ internal sealed class SafetyJudge(CheckPlan plan, ParallelOptions options)
     }
 
     /// <summary>A further search for each version that has lost no write yet.</summary>
-    private List<VersionSearch> TryLostDisks(VersionSearch[] subjects)
+    private List<VersionSearch> TryLostDisks()
     {
         if (plan.LostDiskPlan() is not { } lostDiskPlan)
         {
             return [];
         }
 
-        var withoutLoss = subjects.Where(subject => Promises.Has(subject.Wanted, Promise.Lost));
+        var withoutLoss = _subjects.Where(subject => Promises.Has(subject.Wanted, Promise.Lost));
         var searches = withoutLoss.Select(subject => new VersionSearch(lostDiskPlan, subject.Result.Version, subject.Result.Mode)).ToList();
         new RandomSearch(lostDiskPlan, options, progress: null).Run(searches);
         return searches;
     }
 
-    private Effort TryEverySequence(int length, VersionSearch[] subjects)
+    private Effort TryEverySequence(int length)
     {
-        var pieces = SplitIntoPieces(length, subjects);
+        var pieces = SplitIntoPieces(length);
         InParallel.For(pieces.Count, options, TakeSearch, (search, index) => RunJob(search, pieces[index].Job), _idle.Add);
         foreach (var piece in pieces)
         {
@@ -138,13 +141,13 @@ internal sealed class SafetyJudge(CheckPlan plan, ParallelOptions options)
     }
 
     /// <summary>A piece for each unfinished version, each cluster and each prefix.</summary>
-    private List<Piece> SplitIntoPieces(int length, VersionSearch[] subjects)
+    private List<Piece> SplitIntoPieces(int length)
     {
         List<Piece> pieces = [];
         var search = TakeSearch();
-        for (var number = 0; number < subjects.Length; number++)
+        for (var number = 0; number < _subjects.Length; number++)
         {
-            var subject = subjects[number];
+            var subject = _subjects[number];
             var wanted = subject.Wanted;
             if (wanted == 0)
             {
