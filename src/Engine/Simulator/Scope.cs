@@ -169,7 +169,7 @@ internal static class Scopes
             : Scope.Failover;
     }
 
-    /// <summary>Whether a scope fills the whole outcome. A search or a judged trial needs only what <see cref="Promises"/> reads of it.</summary>
+    /// <summary>Whether a scope fills the whole outcome. The others fill only what <see cref="Promises"/> reads of it.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static bool Measures<TScope>() => typeof(TScope) != typeof(SearchScope) && typeof(TScope) != typeof(JudgedScope);
 
