@@ -41,7 +41,8 @@ public sealed class SweepReplay : ReplaySource
     /// <exception cref="ConfigException">All of the sweep's protocols are defined by another program.</exception>
     public static SweepReplay Draw(SweepConfig config, long scenario, string origin)
     {
-        var job = new SweepJob(config.WithoutRecords(), new RunOptions { Origin = origin, Threads = 1, Check = true }, rowsEvery: 1);
+        // Only the trace checks the invariants. A simulator with an observer is not precompiled, and a second one would double the wait.
+        var job = new SweepJob(config.WithoutRecords(), new RunOptions { Origin = origin, Threads = 1 }, rowsEvery: 1);
         var drawn = new ScenarioBuffer(job.Source).Draw(scenario);
         return new(config, job, scenario, in drawn.Parameters, [.. drawn.Faults]);
     }
