@@ -145,7 +145,8 @@ internal static class RegressionReport
         string[] revisions = options.New is null ? [options.Old] : [options.Old, options.New];
         var scenarios = options.Scenarios is { } count ? FormattableString.Invariant($" --scenarios {count}") : "";
         var pairs = options.Pairs is { } number ? FormattableString.Invariant($" --pairs {number}") : "";
-        return CommandText.For("dotnet run -c Release --project benchmarks/Regression --", revisions)
+        var installations = options.DotnetFolders.SelectMany(folder => (string[])["--dotnet", folder]);
+        return CommandText.For("dotnet run -c Release --project benchmarks/Regression --", [.. revisions, .. installations])
             + FormattableString.Invariant($"{(options.IsFull ? " --full" : "")}{pairs} --tolerance {options.Tolerance}{scenarios}");
     }
 

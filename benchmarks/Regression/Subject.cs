@@ -4,7 +4,7 @@ using WalSweep.Benchmarks.Probe;
 
 namespace WalSweep.Benchmarks.Regression;
 
-/// <summary>What one run of the whole sweep, its rows counted anew and its report came to.</summary>
+/// <summary>The times of a sweep, of counting its rows again, and of its report.</summary>
 /// <param name="Readings">Processor time by row: of the sweep, of counting, of the report.</param>
 /// <param name="RowsPerS">Rows of the sweep by the clock, in rows a second, from the start of the process to its end.</param>
 /// <param name="Digests">SHA-256 of the parts, in order.</param>
@@ -26,7 +26,7 @@ internal sealed class Subject(Checkout checkout, string probe, CancellationToken
     public static string SettingsOf(string program) => Path.ChangeExtension(program, "runtimeconfig.json");
 
     /// <summary>The rows that depend on the revision: its versions, and its check.</summary>
-    public string[] Rows() => Require(probe, Request.Rows).Output.Trim().Split(' ');
+    public string[] Rows() => RunOrThrow(probe, Request.Rows).Output.Trim().Split(' ');
 
     /// <summary>Starts a probe that waits for its turns.</summary>
     public ProbeProcess StartTurns(string[] configs) => StartProbe([Request.TakeTurns, .. configs, Results]);
@@ -37,14 +37,14 @@ internal sealed class Subject(Checkout checkout, string probe, CancellationToken
     /// <summary>Measures drawing and the engine in a process of its own.</summary>
     public IReadOnlyList<Reading> MeasureEngine(string config)
     {
-        var result = Require(probe, config);
+        var result = RunOrThrow(probe, config);
         return JsonSerializer.Deserialize<List<Reading>>(result.Output)!;
     }
 
     /// <summary>Measures the installed command, on one thread: on the whole sweep, on counting its rows, and on its report.</summary>
     public SweepRun MeasureSweep(string config)
     {
-        var result = Require(_command, "run", config, "--out", Results, "--threads", "1", "--no-report");
+        var result = RunOrThrow(_command, "run", config, "--out", Results, "--threads", "1", "--no-report");
         var rows = (long)Manifest()["rows"]!;
 
         // A sweep may leave its rows in memory or not. Counting shall find them there in both revisions.
@@ -53,8 +53,8 @@ internal sealed class Subject(Checkout checkout, string probe, CancellationToken
             File.ReadAllBytes(part);
         }
 
-        var counted = Require(_command, "analyze", Results, "--rows", "--threads", "1");
-        var told = Require(_command, "report", Results);
+        var counted = RunOrThrow(_command, "analyze", Results, "--rows", "--threads", "1");
+        var told = RunOrThrow(_command, "report", Results);
         Reading Of(string name, ChildResult result) =>
             new(name, "row", result.Cpu.TotalNanoseconds / rows, Events: null, AllocatedBytes: null);
         var run = new SweepRun([Of("whole sweep", result), Of("rows counted", counted), Of("report", told)],
@@ -74,8 +74,8 @@ internal sealed class Subject(Checkout checkout, string probe, CancellationToken
     public IReadOnlyList<Reading> MeasureShortRun(string config)
     {
         string[] noSlides =
-            Require(_command, "run", "--help").Output.Contains("--no-slides", StringComparison.Ordinal) ? ["--no-slides"] : [];
-        var result = Require(_command, ["run", config, "--out", Results, .. noSlides]);
+            RunOrThrow(_command, "run", "--help").Output.Contains("--no-slides", StringComparison.Ordinal) ? ["--no-slides"] : [];
+        var result = RunOrThrow(_command, ["run", config, "--out", Results, .. noSlides]);
         Directory.Delete(Results, recursive: true);
         return [Of("short sweep with report", result.Cpu), Of("short sweep with report, clock", result.Elapsed)];
 
@@ -95,7 +95,7 @@ internal sealed class Subject(Checkout checkout, string probe, CancellationToken
     private ProbeProcess StartProbe(params string[] arguments) =>
         new(checkout.Revision, Toolchain.Runtime.Host.Start(checkout.Folder, Toolchain.ArgumentsToRun(probe, arguments)), stop);
 
-    private ChildResult Require(string program, params string[] arguments)
+    private ChildResult RunOrThrow(string program, params string[] arguments)
     {
         var result = Toolchain.Runtime.Host.Run(checkout.Folder, Toolchain.ArgumentsToRun(program, arguments));
         return result.ExitCode == 0 ? result : throw ProbeProcess.Failure(checkout.Revision, result.ExitCode, result.Words);

@@ -14,8 +14,8 @@ internal sealed class SubjectBuilder(Git git, Checkout checkout, CancellationTok
     private const string _probeFile = "WalSweep.Probe.dll";
 
     /// <summary>
-    /// A revision builds with its own settings, but for what is no matter of speed: the style rules of one revision need not suit the
-    /// probe of another. The compiler server halves the time, and is idle afterwards. MSBuild's nodes would keep the folder open.
+    /// A revision builds with its own settings, but without its style rules, which need not suit the probe of another revision. The
+    /// compiler server halves the time, and is idle afterwards. MSBuild's nodes would keep the folder open.
     /// </summary>
     private static readonly string[] _buildOptions =
     [

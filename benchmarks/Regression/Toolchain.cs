@@ -8,7 +8,7 @@ namespace WalSweep.Benchmarks.Regression;
 /// <param name="Version">Its full version.</param>
 internal sealed record DotnetPart(DotnetHost Host, string Version);
 
-/// <summary>The SDK and the runtime that a revision names. Neither is ever replaced by a newer one, which would hide its effect.</summary>
+/// <summary>The SDK and the runtime that a revision names. A later major version would hide their effect, so none stands in.</summary>
 /// <param name="Sdk">It builds the revision.</param>
 /// <param name="Runtime">It runs the revision.</param>
 internal sealed record Toolchain(DotnetPart Sdk, DotnetPart Runtime)
