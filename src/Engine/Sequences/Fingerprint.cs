@@ -6,7 +6,10 @@ namespace WalSweep.Engine;
 /// A 128-bit hash of a list of numbers: NH, from Black et al., "UMAC: Fast and Secure Message Authentication", without the carries between
 /// its halves. For random keys, two lists of n numbers collide with a probability of at most n · 2⁻⁶⁴.
 /// </summary>
-/// <remarks>It is fast only in registers. So a method that is not inlined gets no reference to one, but returns a hash to add.</remarks>
+/// <remarks>
+/// It is fast only in registers. So a method that is not inlined gets no reference to one, but returns a hash to add. Such parts share
+/// their keys with the whole, so for them the bound is an estimate.
+/// </remarks>
 internal struct Fingerprint()
 {
     /// <summary>Enough for a trial with the most terms.</summary>

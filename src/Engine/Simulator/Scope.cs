@@ -107,7 +107,7 @@ internal readonly struct SearchScope : IScope
     public static bool Pauses => true;
 }
 
-/// <summary>Names the scopes. Each covers those before it.</summary>
+/// <summary>Names the scopes. Up to <see cref="Full"/>, each covers those before it.</summary>
 internal enum Scope : byte
 {
     OneFaultyReplica,

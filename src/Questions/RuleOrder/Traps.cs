@@ -90,9 +90,12 @@ internal sealed class Traps(DesignJudge samples, DesignFlaws? flaws, Cancellatio
             return found is null ? null : new(plan.Versions[0], promise, cluster, spaces[0], found);
         }
 
-        List<(Durability Mode, CheckCluster Cluster)> places = [.. from mode in plan.Modes from one in plan.Clusters select (mode, one)];
-        return Enumerable.Range(1, Math.Min(plan.Faults, DesignFlaws.FewFaults))
-            .SelectMany(length => InParallel.Map(places, place => FirstOn(place.Mode, place.Cluster, length), stop))
+        var places = from length in Enumerable.Range(1, Math.Min(plan.Faults, DesignFlaws.FewFaults))
+                     from mode in plan.Modes
+                     from cluster in plan.Clusters
+                     select (Mode: mode, Cluster: cluster, Length: length);
+        return places.Chunk(InParallel.Threads)
+            .SelectMany(some => InParallel.Map(some, place => FirstOn(place.Mode, place.Cluster, place.Length), stop))
             .FirstOrDefault(example => example is not null);
     }
 
