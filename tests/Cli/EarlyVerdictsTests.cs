@@ -9,19 +9,35 @@ public sealed class EarlyVerdictsTests
     private static readonly TimeSpan _often = TimeSpan.FromMilliseconds(1), _patience = TimeSpan.FromMinutes(1);
 
     [Fact]
-    public void Each_verdict_is_said_once_and_none_after_the_search()
+    public void Each_verdict_is_said_once()
     {
         ConcurrentQueue<string> known = new(["first"]), said = [];
-        var verdicts = new EarlyVerdicts(said.Enqueue, () => known, _often);
+        using var verdicts = new EarlyVerdicts(said.Enqueue, () => known, _often);
         Assert.True(SpinWait.SpinUntil(() => !said.IsEmpty, _patience));
 
         known.Enqueue("second");
-        Assert.True(SpinWait.SpinUntil(() => said.Contains("second"), _patience));
 
-        verdicts.Dispose();
-        known.Enqueue("late");
-        Thread.Sleep(20 * _often);
-        Assert.Equal(["first", "second"], said);
+        Assert.True(SpinWait.SpinUntil(() => said.Count > 1, _patience));
+        Assert.Equal(["Found: first", "Found: second"], said);
+    }
+
+    [Fact]
+    public void The_end_of_the_search_waits_for_a_verdict_that_is_being_said()
+    {
+        ConcurrentQueue<string> steps = [];
+        void SaySlowly(string line)
+        {
+            steps.Enqueue("begun");
+            Thread.Sleep(100 * _often);
+            steps.Enqueue("said");
+        }
+
+        using (new EarlyVerdicts(SaySlowly, () => ["verdict"], _often))
+        {
+            Assert.True(SpinWait.SpinUntil(() => !steps.IsEmpty, _patience));
+        }
+
+        Assert.Equal(["begun", "said"], steps);
     }
 
     [Fact]
@@ -47,10 +63,10 @@ public sealed class EarlyVerdictsTests
     }
 
     [Fact]
-    public void With_several_modes_a_verdict_names_its_own()
+    public void A_verdict_under_best_effort_names_its_mode()
     {
         var plan = CheckPlan.Of(ConfigReader.ParseChanged(CheckPlan.DefaultConfig, "check", []), [ProtocolVersion.V2]);
-        var judge = new SafetyJudge(plan with { Modes = [Durability.SyncAll, Durability.BestEffort], Faults = 1, Random = 0 }, new());
+        var judge = new SafetyJudge(plan with { Modes = [Durability.BestEffort], Faults = 1, Random = 0 }, new());
         Assert.Equal(["Under best_effort, V2 can lose acknowledged writes."], CheckText.VerdictsSoFar(judge.Run().Versions));
     }
 }

@@ -19,7 +19,7 @@ internal sealed class EarlyVerdicts : IDisposable
             {
                 foreach (var verdict in _isOver ? [] : soFar().Where(_said.Add))
                 {
-                    say(verdict);
+                    say($"Found: {verdict}");
                 }
             }
         }

@@ -21,8 +21,8 @@ internal static class ProgressDisplay
             return work(new PlainLines(errors));
         }
 
-        // Spectre honours NO_COLOR and TERM.
-        var console = AnsiConsole.Create(new AnsiConsoleSettings { Out = new AnsiConsoleOutput(errors) });
+        // Spectre honours NO_COLOR and TERM. By itself, it would draw no bar if standard output is redirected.
+        var console = AnsiConsole.Create(new() { Out = new AnsiConsoleOutput(errors), Interactive = InteractionSupport.Yes });
         return console.Progress()
             .AutoClear(true)
             .Columns(new ProgressBarColumn(), new TaskDescriptionColumn { Alignment = Justify.Left })
@@ -68,7 +68,7 @@ internal static class ProgressDisplay
     {
         public TimeSpan Interval => TimeSpan.FromMilliseconds(200);
 
-        public void Say(string line) => console.WriteLine(TerminalText.Plain(line));
+        public void Say(string line) => MessageWriter.Try(() => console.WriteLine(TerminalText.Plain(line)));
 
         public void Report(in RunProgress progress)
         {

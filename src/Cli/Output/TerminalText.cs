@@ -52,7 +52,8 @@ internal sealed class MessageWriter(TextWriter inner) : TextWriter
 
     public override void WriteLine(string? value) => Try(() => inner.WriteLine(TerminalText.Plain(value ?? "")));
 
-    private static void Try(Action write)
+    /// <summary>Prints, unless the stream is gone.</summary>
+    public static void Try(Action write)
     {
         try
         {

@@ -172,6 +172,19 @@ public sealed class RulesStudyTests
 
     [Fact]
     [Heavy]
+    public void Only_an_unsafe_version_gets_an_early_verdict()
+    {
+        var question = _usual with { From = ProtocolVersion.V1, To = _safe, Scenarios = 200, Faults = 1, Changes = Only("fencing") };
+        var study = new RulesStudy(question, _threads);
+        Assert.Empty(study.VerdictsSoFar());
+
+        study.Run();
+
+        Assert.Equal(["V1 can lose acknowledged writes."], study.VerdictsSoFar());
+    }
+
+    [Fact]
+    [Heavy]
     public void With_mixed_durability_it_says_that_best_effort_is_left_out()
     {
         var config = Parse(""" "durability": { "choice": ["best_effort", "sync_all"] } """);

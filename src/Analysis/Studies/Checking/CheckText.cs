@@ -36,7 +36,8 @@ internal static class CheckText
         foreach (var result in results.Where(result => result.Broken != 0))
         {
             var verdict = Can(result.Version, Promises.In(result.Broken).First());
-            yield return hasSeveralModes ? $"Under {Spelling.Of(result.Mode)}, {verdict}" : verdict;
+            var namesMode = hasSeveralModes || result.Mode == Durability.BestEffort;
+            yield return namesMode ? $"Under {Spelling.Of(result.Mode)}, {verdict}" : verdict;
         }
     }
 
