@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using WalSweep.Analysis.Checking;
-using WalSweep.Cli;
 
 namespace WalSweep.Tests.Cli;
 
