@@ -75,6 +75,34 @@ public abstract partial class ProtocolVersion
         return rules.CatchupConvergencePolicy(in view).Step == ReplayStep.Round;
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static void RunIn<TRules>(Scope scope, in Scenario scenario, ref TrialState state)
+        where TRules : struct, IRules
+    {
+        switch (scope)
+        {
+            case Scope.OneFaultyReplica:
+                Simulator<TRules, OneFaultyReplicaScope, NoObserver>.Run(in scenario, ref state);
+                break;
+            case Scope.TwoReplicas:
+                Simulator<TRules, TwoReplicasScope, NoObserver>.Run(in scenario, ref state);
+                break;
+            case Scope.Failover:
+                Simulator<TRules, FailoverScope, NoObserver>.Run(in scenario, ref state);
+                break;
+            case Scope.Judged:
+                Simulator<TRules, JudgedScope, NoObserver>.Run(in scenario, ref state);
+                return;
+        }
+
+        // Only the full scope measures the WAL in flight. That seldom makes the peak, so it is cheapest to run those trials again.
+        if (scope == Scope.Full
+            || state.InFlight.MostEntries(in scenario.Parameters) * scenario.Parameters.EntryBytes > state.Outcome.WalPeakBytes)
+        {
+            Simulator<TRules, FullScope, NoObserver>.Run(in scenario, ref state);
+        }
+    }
+
     private static void Continue<TRules>(ReadOnlySpan<Fault> faults, ref TrialState state)
         where TRules : struct, IRules
     {
@@ -120,28 +148,7 @@ public abstract partial class ProtocolVersion
         internal override void Run(in Scenario scenario, Scope scope, ref TrialState state)
         {
             Prepare(ref state);
-            switch (scope)
-            {
-                case Scope.OneFaultyReplica:
-                    Simulator<TRules, OneFaultyReplicaScope, NoObserver>.Run(in scenario, ref state);
-                    break;
-                case Scope.TwoReplicas:
-                    Simulator<TRules, TwoReplicasScope, NoObserver>.Run(in scenario, ref state);
-                    break;
-                case Scope.Failover:
-                    Simulator<TRules, FailoverScope, NoObserver>.Run(in scenario, ref state);
-                    break;
-                case Scope.Judged:
-                    Simulator<TRules, JudgedScope, NoObserver>.Run(in scenario, ref state);
-                    return;
-            }
-
-            // Only the full scope measures the WAL in flight. That seldom makes the peak, so it is cheapest to run those trials again.
-            if (scope == Scope.Full
-                || state.InFlight.MostEntries(in scenario.Parameters) * scenario.Parameters.EntryBytes > state.Outcome.WalPeakBytes)
-            {
-                Simulator<TRules, FullScope, NoObserver>.Run(in scenario, ref state);
-            }
+            RunIn<TRules>(scope, in scenario, ref state);
         }
 
         internal override void Start(in ScenarioParameters parameters, ref TrialState state)
