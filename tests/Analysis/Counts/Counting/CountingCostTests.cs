@@ -4,6 +4,9 @@ using WalSweep.Tests.Sweep.Rows;
 namespace WalSweep.Tests.Analysis.Counting;
 
 /// <summary>Columns read and memory used when counting rows.</summary>
+/// <remarks>They run alone, because other tests take buffers from the same pools, and the reader then allocates new ones.</remarks>
+[Collection(nameof(CountingCostTests))]
+[CollectionDefinition(nameof(CountingCostTests), DisableParallelization = true)]
 public sealed class CountingCostTests(ITestOutputHelper output)
 {
     /// <summary>Its three varying parameters match the sample's columns, in the same order.</summary>
@@ -64,7 +67,7 @@ public sealed class CountingCostTests(ITestOutputHelper output)
         long[] costs = [.. Enumerable.Range(1, files.Length - 2).Select(index => opening[index + 1] - opened[index])];
         output.WriteLine($"seed 21: bytes for large and small files in turn: {string.Join(", ", costs)}");
 
-        // Other tests share the pools of buffers, so a single file can cost more or less than usual.
+        // The pools of buffers fill and shrink, so a single file can cost more or less than usual.
         long MedianOf(int parity) => costs.Where((_, index) => index % 2 == parity).Order().ElementAt(costs.Length / 4);
         var (large, small) = (MedianOf(parity: 0), MedianOf(parity: 1));
         Assert.InRange(small, 0, 512 << 10);
