@@ -3,7 +3,7 @@ namespace WalSweep.Engine;
 /// <summary>Runs one scenario under one version and returns its outcome.</summary>
 public static class Simulation
 {
-    /// <summary>The version of the model in docs/model.md. It goes up whenever an outcome changes, except by a correction (§24).</summary>
+    /// <summary>The version of the model in spec/model.md. It goes up whenever an outcome changes, except by a correction (§24).</summary>
     public const int ModelVersion = 4;
 
     /// <summary>Runs a scenario under a protocol version.</summary>

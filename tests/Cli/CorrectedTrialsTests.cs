@@ -5,7 +5,7 @@ using WalSweep.Tests.Sweep.Running;
 
 namespace WalSweep.Tests.Cli;
 
-/// <summary>A folder with trials that were stored before a correction (docs/model.md §24) is not damaged.</summary>
+/// <summary>A folder with trials that were stored before a correction (spec/model.md §24) is not damaged.</summary>
 public sealed class CorrectedTrialsTests : IDisposable
 {
     /// <summary>The defaults of the releases whose digests these tests have.</summary>

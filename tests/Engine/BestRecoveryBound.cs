@@ -1,7 +1,7 @@
 namespace WalSweep.Tests.Engine;
 
 /// <summary>
-/// No recovery beats best_recovery_s, unless writes were held back, or a new primary's copy was newer than snapshot_lag (docs/model.md
+/// No recovery beats best_recovery_s, unless writes were held back, or a new primary's copy was newer than snapshot_lag (spec/model.md
 /// §11).
 /// </summary>
 internal sealed class BestRecoveryBound(double snapshotLagEntries) : TrialWatcher

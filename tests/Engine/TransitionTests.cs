@@ -58,7 +58,7 @@ public class TransitionTests
             A cause is a rule if a decision was made on current facts, before what it depends on was lost. It is an
             accident if WAL or time ran out, an old address was retried, or a replica was excluded without a look at its
             backlog. The column `explicit` of a row is true if all causes of the trial are rules and the trial did not just
-            run out of time ([exact definition](../../docs/model.md#11-what-is-measured)).
+            run out of time ([exact definition](../../spec/model.md#11-what-is-measured)).
 
             | cause | kind |
             |---|---|

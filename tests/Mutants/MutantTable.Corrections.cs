@@ -1,6 +1,6 @@
 namespace WalSweep.Mutants;
 
-// Physical laws, and ties between equal settings (docs/model.md §24).
+// Physical laws, and ties between equal settings (spec/model.md §24).
 internal static partial class MutantTable
 {
     private static Mutant[] Corrections() =>

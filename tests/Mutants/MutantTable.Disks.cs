@@ -1,6 +1,6 @@
 namespace WalSweep.Mutants;
 
-// Lost disks (docs/model.md §18).
+// Lost disks (spec/model.md §18).
 internal static partial class MutantTable
 {
     private static Mutant[] Disks() =>

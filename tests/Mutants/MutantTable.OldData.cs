@@ -1,6 +1,6 @@
 namespace WalSweep.Mutants;
 
-// Rebuilds beside the old data (docs/model.md §8).
+// Rebuilds beside the old data (spec/model.md §8).
 internal static partial class MutantTable
 {
     private static Mutant[] OldData() =>

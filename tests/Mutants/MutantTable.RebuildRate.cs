@@ -1,6 +1,6 @@
 namespace WalSweep.Mutants;
 
-// Changes of the rebuild rate (docs/model.md §9), and the trials that pause so that a server can make them.
+// Changes of the rebuild rate (spec/model.md §9), and the trials that pause so that a server can make them.
 internal static partial class MutantTable
 {
     private static Mutant[] RebuildRates() =>

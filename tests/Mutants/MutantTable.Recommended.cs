@@ -1,6 +1,6 @@
 namespace WalSweep.Mutants;
 
-// docs/model.md §25.
+// spec/model.md §25.
 internal static partial class MutantTable
 {
     private static Mutant[] Recommended() =>

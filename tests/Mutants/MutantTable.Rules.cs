@@ -1,6 +1,6 @@
 namespace WalSweep.Mutants;
 
-// docs/model.md §22 and §23.
+// spec/model.md §22 and §23.
 internal static partial class MutantTable
 {
     private static Mutant[] Rules() =>

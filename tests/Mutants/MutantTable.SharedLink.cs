@@ -1,6 +1,6 @@
 namespace WalSweep.Mutants;
 
-// Copies that share their link with the live writes (docs/model.md §26).
+// Copies that share their link with the live writes (spec/model.md §26).
 internal static partial class MutantTable
 {
     private const string LinkFile = "Simulator.SharedLink.cs";

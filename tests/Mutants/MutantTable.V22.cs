@@ -1,6 +1,6 @@
 namespace WalSweep.Mutants;
 
-// V2.2, pacing, and reservations without a session (docs/model.md §19).
+// V2.2, pacing, and reservations without a session (spec/model.md §19).
 internal static partial class MutantTable
 {
     private const string V22File = "ProtocolV22.cs";

@@ -1,6 +1,6 @@
 namespace WalSweep.Mutants;
 
-// V2.3, pacing by progress, and estimated rates (docs/model.md §20 and §21).
+// V2.3, pacing by progress, and estimated rates (spec/model.md §20 and §21).
 internal static partial class MutantTable
 {
     private const string V23File = "ProtocolV23.cs";

@@ -8,7 +8,7 @@ public sealed partial class ProseTests
     public static TheoryData<string> Pages =>
     [
         "README.md", "src/Cli/README.md", "src/Engine/README.md", "src/Sweep/README.md", "src/Analysis/README.md",
-        "examples/OwnProtocol/README.md",
+        "examples/OwnProtocol/README.md", "spec/model.md",
         .. Directory.GetFiles(Golden.PathOf("docs"), "*.md", SearchOption.AllDirectories)
             .Select(path => Path.GetRelativePath(Golden.PathOf("."), path).Replace('\\', '/')).Order(StringComparer.Ordinal),
     ];

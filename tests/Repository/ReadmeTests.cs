@@ -81,7 +81,7 @@ public sealed class ReadmeTests
     {
         string root = Golden.PathOf("");
         string[] manual = Directory.GetFiles(Golden.PathOf("docs"), "*.md", SearchOption.AllDirectories);
-        string[] pages = [Golden.PathOf(Readme), .. manual, Golden.PathOf("results/README.md")];
+        string[] pages = [Golden.PathOf(Readme), .. manual, Golden.PathOf("spec/model.md"), Golden.PathOf("results/README.md")];
         foreach (string page in pages)
         {
             string text = File.ReadAllText(page);

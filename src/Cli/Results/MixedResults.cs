@@ -5,7 +5,7 @@ using WalSweep.Sweep.Space;
 
 namespace WalSweep.Cli;
 
-/// <summary>Warns of stored results that lack one of the three corrections that can move totals (docs/model.md §24).</summary>
+/// <summary>Warns of stored results that lack one of the three corrections that can move totals (spec/model.md §24).</summary>
 internal static class MixedResults
 {
     public static List<string> WarningsOn(StoredSweep sweep, CancellationToken stop)

@@ -15,7 +15,7 @@ internal static class ChangedRows
             if (changed > 0)
             {
                 streams.Say($"{NumberText.Count(changed)} of the {NumberText.Counted(part.RowCount, "row")} already in {part.Path} "
-                    + $"changed, because {cause}. See \"Corrections\" in docs/model.md.");
+                    + $"changed, because {cause}. See \"Corrections\" in spec/model.md.");
             }
         }
     }

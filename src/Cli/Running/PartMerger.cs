@@ -108,7 +108,7 @@ internal static class PartMerger
         }
     }
 
-    /// <summary>Whether both copies of a part are intact, but one lacks some corrections of docs/model.md §24.</summary>
+    /// <summary>Whether both copies of a part are intact, but one lacks some corrections of spec/model.md §24.</summary>
     private static bool DifferByCorrections(PartReceipt one, PartReceipt other, SweepFolder folder, CancellationToken stop)
     {
         SweepConfig[] configs = [folder.Config, .. folder.Config.AsInEarlierReleases()];

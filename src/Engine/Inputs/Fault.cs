@@ -24,7 +24,7 @@ public readonly record struct Fault(double TimeS, FaultKind Kind, int Node = 0, 
     }
 }
 
-/// <summary>What can happen to the cluster from outside (docs/model.md §9).</summary>
+/// <summary>What can happen to the cluster from outside (spec/model.md §9).</summary>
 public enum FaultKind : byte
 {
     /// <summary>
@@ -91,7 +91,7 @@ public enum FaultKind : byte
     /// <summary>The node applies entries as fast as they come again.</summary>
     SlowEnd,
 
-    /// <summary>The node's process ends and its disk is lost. A restart brings it back empty (docs/model.md §18).</summary>
+    /// <summary>The node's process ends and its disk is lost. A restart brings it back empty (spec/model.md §18).</summary>
     DiskLoss,
 
     /// <summary>Volumes are copied at <see cref="Fault.Value"/> bytes per second from now on: a throttle is set or lifted.</summary>

@@ -228,7 +228,7 @@ public struct ScenarioParameters
     /// <summary>Events after which the trial ends, faults included.</summary>
     public int EventBudget = 10_000;
 
-    /// <summary>Leaves out the corrections of docs/model.md §24, to tell rows that were stored without them from damaged ones.</summary>
+    /// <summary>Leaves out the corrections of spec/model.md §24, to tell rows that were stored without them from damaged ones.</summary>
     internal bool IsUncorrected;
 
     /// <summary>Leaves out only the correction of the shared link.</summary>
@@ -246,7 +246,7 @@ public struct ScenarioParameters
     /// <summary>Leaves out the correction that all time without commits counts as blocked, even while the head moves.</summary>
     internal bool HasUncorrectedStall;
 
-    // Used only inside a trial with a shared link (docs/model.md §26), where RebuildRateBytesPerS is what the usual writes leave of it.
+    // Used only inside a trial with a shared link (spec/model.md §26), where RebuildRateBytesPerS is what the usual writes leave of it.
     // CopyEstimate is the believed rate of a copy, as a multiple of the true one.
     internal bool SharesLink;
     internal double LinkBytesPerS;
@@ -316,7 +316,7 @@ public struct ScenarioParameters
     public static double RoundTripS(double oneWayS, double fsyncS) => oneWayS + fsyncS + oneWayS;
 }
 
-/// <summary>Which nodes must store a write durably before it is acknowledged (docs/model.md §5).</summary>
+/// <summary>Which nodes must store a write durably before it is acknowledged (spec/model.md §5).</summary>
 public enum Durability : byte
 {
     /// <summary>The primary alone.</summary>
@@ -329,7 +329,7 @@ public enum Durability : byte
     SyncAll,
 }
 
-/// <summary>What happens to the WAL written during a copy (docs/model.md §6 and §8).</summary>
+/// <summary>What happens to the WAL written during a copy (spec/model.md §6 and §8).</summary>
 public enum RebuildTail
 {
     /// <summary>It is kept until the rebuild is over. V2 reserves it; V1 and V1.5 keep up to the size of the WAL device.</summary>
@@ -351,7 +351,7 @@ public enum RebuildTail
     Auto,
 }
 
-/// <summary>Where a rebuild writes its copy (docs/model.md §8).</summary>
+/// <summary>Where a rebuild writes its copy (spec/model.md §8).</summary>
 public enum RebuildTarget
 {
     /// <summary>Over the replica's data, which is gone as soon as the copy begins.</summary>
@@ -361,7 +361,7 @@ public enum RebuildTarget
     Beside,
 }
 
-/// <summary>What an outage of the control plane does to the primary's lease (docs/model.md §12).</summary>
+/// <summary>What an outage of the control plane does to the primary's lease (spec/model.md §12).</summary>
 public enum LeaseRenewal
 {
     /// <summary>Nobody renews the lease, so a primary that fences itself stops serving until the control plane is back.</summary>

@@ -14,7 +14,7 @@ internal partial struct InvariantObserver
         check.Require(fits || !hasMoved || isSyncing, "uncommitted WAL exceeds the device");
     }
 
-    /// <summary>The tail can go back, but WAL that was really dropped never returns (docs/model.md §6).</summary>
+    /// <summary>The tail can go back, but WAL that was really dropped never returns (spec/model.md §6).</summary>
     private void CheckReplaysKeptWal(in Check check, in TrialState state)
     {
         var inFlightLsn = state.Commit.Advances ? state.WatchedCommitted : double.PositiveInfinity;

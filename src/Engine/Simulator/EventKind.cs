@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace WalSweep.Engine;
 
-/// <summary>A kind of event. Simultaneous events of one node and class happen in this order (docs/model.md §2).</summary>
+/// <summary>A kind of event. Simultaneous events of one node and class happen in this order (spec/model.md §2).</summary>
 public enum EventKind : byte
 {
     /// <summary>Nothing.</summary>

@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace WalSweep.Engine;
 
-// docs/model.md §2: hands each event to the rule that applies it.
+// spec/model.md §2: hands each event to the rule that applies it.
 internal partial struct Simulator<TRules, TScope, TObserver>
 {
     [MethodImpl(MethodImplOptions.AggressiveInlining)]

@@ -4,7 +4,7 @@ using System.Runtime.CompilerServices;
 namespace WalSweep.Engine;
 
 /// <summary>
-/// Runs one scenario under one protocol, from event to event (docs/model.md). The protocol decides through its hooks;
+/// Runs one scenario under one protocol, from event to event (spec/model.md). The protocol decides through its hooks;
 /// this type applies the decisions. It allocates nothing, and its speed depends on the number of instructions per
 /// event.
 /// </summary>

@@ -121,7 +121,7 @@ public sealed class SweepConfig
     /// <summary>The same draws for other specs.</summary>
     internal ScenarioSource SourceOf(SpaceSpecs specs, long[]? mix = null) => new(specs, Durability, Seed, Sampler, mix, _corrections);
 
-    /// <summary>The same sweep without the corrections of docs/model.md §24.</summary>
+    /// <summary>The same sweep without the corrections of spec/model.md §24.</summary>
     internal SweepConfig Uncorrected() => WithOnly(Corrections.None);
 
     /// <summary>The same sweep as earlier releases simulated it, latest first. A stored row is intact if one of them gives it.</summary>
@@ -151,7 +151,7 @@ public sealed class SweepConfig
     /// <summary>Whether any version has <c>rebuild_tail: shared</c>.</summary>
     internal bool SharesLink => Protocols.Any(version => Specs.RebuildTailOf(version) == RebuildTail.Shared);
 
-    /// <summary>The same sweep with only some of the corrections of docs/model.md §24.</summary>
+    /// <summary>The same sweep with only some of the corrections of spec/model.md §24.</summary>
     internal SweepConfig WithOnly(Corrections corrections) => Changed(copy => copy._corrections = corrections);
 
     /// <summary>The same sweep without the protocols that only another program can simulate.</summary>

@@ -64,7 +64,7 @@ public sealed class SweepReplay : ReplaySource
     /// <inheritdoc/>
     public override TrialRow Row(ProtocolVersion protocol) => Row(protocol, _job);
 
-    /// <summary>Whether an earlier release gave this row, without some corrections of docs/model.md §24.</summary>
+    /// <summary>Whether an earlier release gave this row, without some corrections of spec/model.md §24.</summary>
     internal bool IsFromEarlierRelease(ProtocolVersion protocol, TrialRow stored) =>
         _job.AsInEarlierReleases().Any(earlier => Row(protocol, earlier).DifferencesFrom(stored).Count == 0);
 

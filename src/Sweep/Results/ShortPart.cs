@@ -6,7 +6,7 @@ namespace WalSweep.Sweep.Results;
 
 /// <summary>
 /// Remembers the rows of a part that a longer one is about to replace. Some of them change if only one of the two has the corrections of
-/// docs/model.md §24.
+/// spec/model.md §24.
 /// </summary>
 internal sealed class ShortPart
 {

@@ -42,7 +42,7 @@ internal sealed class PartWriter(SweepJob job, PartTarget? target) : IDisposable
             var receipt = Simulate(shared, _simulator, file, target, cancel);
             if (receipt is not null && StoredDigestOf(part, target.Layout) is { } stored && stored != receipt.Sha256)
             {
-                // A lost part is restored as it was counted, even if some of its trials have been corrected since (docs/model.md §24).
+                // A lost part is restored as it was counted, even if some of its trials have been corrected since (spec/model.md §24).
                 foreach (var earlier in job.AsInEarlierReleases())
                 {
                     var uncorrected = new PartSimulator(earlier);

@@ -25,7 +25,7 @@ internal sealed class SweepJob(SweepConfig config, RunOptions options, long rows
 
     public IReadOnlyList<KeyValuePair<string, string>> Metadata { get; } = SweepColumns.MetadataOf(config);
 
-    /// <summary>The job as earlier releases ran it (docs/model.md §24). Such trials can break invariants, so it checks none.</summary>
+    /// <summary>The job as earlier releases ran it (spec/model.md §24). Such trials can break invariants, so it checks none.</summary>
     public IEnumerable<SweepJob> AsInEarlierReleases() => Config.AsInEarlierReleases().Select(earlier =>
         new SweepJob(earlier, new RunOptions { Origin = Options.Origin, Threads = 1, CreateTally = Options.CreateTally }, RowsEvery));
 

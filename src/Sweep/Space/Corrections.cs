@@ -1,6 +1,6 @@
 namespace WalSweep.Sweep.Space;
 
-/// <summary>Which corrections of docs/model.md §24 a trial has. Each value also lacks what those before it lack.</summary>
+/// <summary>Which corrections of spec/model.md §24 a trial has. Each value also lacks what those before it lack.</summary>
 internal enum Corrections
 {
     All,

@@ -3,7 +3,7 @@ using static WalSweep.Sweep.Space.Units;
 
 namespace WalSweep.Sweep.Space;
 
-/// <summary>How a replica comes back, and when a trial ends (docs/model.md §8–10).</summary>
+/// <summary>How a replica comes back, and when a trial ends (spec/model.md §8–10).</summary>
 internal static class RecoveryParameters
 {
     // Must come first: the declarations below add to it.

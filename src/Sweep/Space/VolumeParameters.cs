@@ -2,7 +2,7 @@ using static WalSweep.Sweep.Space.Units;
 
 namespace WalSweep.Sweep.Space;
 
-/// <summary>The cluster, its replication and its WAL (docs/model.md §3–7).</summary>
+/// <summary>The cluster, its replication and its WAL (spec/model.md §3–7).</summary>
 internal static class VolumeParameters
 {
     // Must come first: the declarations below add to it.

@@ -1,7 +1,7 @@
 namespace WalSweep.Tests.Engine;
 
 /// <summary>
-/// Checks single trials against formulas derived from docs/model.md, for one outage of one replica. tests/Engine/ExactAnswers checks
+/// Checks single trials against formulas derived from spec/model.md, for one outage of one replica. tests/Engine/ExactAnswers checks
 /// the shares and means of many trials.
 /// </summary>
 public class ClosedFormTests

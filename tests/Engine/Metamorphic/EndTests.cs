@@ -32,7 +32,7 @@ public class EndTests(ITestOutputHelper output)
     }
 
     /// <summary>
-    /// The trial now waits for the extra outage until the horizon, so it does not complete (docs/model.md §10). Nothing else changes,
+    /// The trial now waits for the extra outage until the horizon, so it does not complete (spec/model.md §10). Nothing else changes,
     /// with one exception: a replica that is in sync without its payloads still does not count as a copy, so exposure and loss may
     /// grow.
     /// </summary>

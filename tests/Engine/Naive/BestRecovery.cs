@@ -1,6 +1,6 @@
 namespace WalSweep.Tests.Engine.Naive;
 
-/// <summary>The faster of the two ideal recoveries, computed tick by tick from the trial's head (docs/model.md §11).</summary>
+/// <summary>The faster of the two ideal recoveries, computed tick by tick from the trial's head (spec/model.md §11).</summary>
 internal static class BestRecovery
 {
     public static double Seconds(

@@ -1,6 +1,6 @@
 namespace WalSweep.Tests.Engine.Naive;
 
-/// <summary>The engine against the naive simulator, under V2 recommended and mixes with its rules (docs/model.md §25).</summary>
+/// <summary>The engine against the naive simulator, under V2 recommended and mixes with its rules (spec/model.md §25).</summary>
 [Sampled]
 public sealed class BreakEvenAgreementTests(ITestOutputHelper output)
 {

@@ -1,7 +1,7 @@
 namespace WalSweep.Tests.Engine.Naive;
 
 /// <summary>
-/// What a disk holds, entry by entry: the number of the term in which each was written (docs/model.md §14). Entries before the
+/// What a disk holds, entry by entry: the number of the term in which each was written (spec/model.md §14). Entries before the
 /// first LSN that the trial can touch are the same on every disk and are left out.
 /// </summary>
 internal sealed class Content

@@ -2,7 +2,7 @@ using WalSweep.Tests.Engine.Rules;
 
 namespace WalSweep.Tests.Engine.Naive;
 
-/// <summary>The engine against the naive simulator, where the version decides whether a copy streams (docs/model.md §8).</summary>
+/// <summary>The engine against the naive simulator, where the version decides whether a copy streams (spec/model.md §8).</summary>
 [Sampled]
 public sealed class DefaultTailAgreementTests
 {

@@ -1,6 +1,6 @@
 namespace WalSweep.Tests.Engine.Naive;
 
-/// <summary>The scenarios of <see cref="GridScenarios"/> with a wrong rate_estimate (docs/model.md §21).</summary>
+/// <summary>The scenarios of <see cref="GridScenarios"/> with a wrong rate_estimate (spec/model.md §21).</summary>
 internal static class GridEstimates
 {
     /// <summary>In one of four the rebuild rate changes too, which the estimate must follow.</summary>

@@ -1,6 +1,6 @@
 namespace WalSweep.Tests.Engine.Naive;
 
-/// <summary>A scenario's parameters in ticks and entries, and the rules of its version (docs/model.md §1, §5, §6, §22).</summary>
+/// <summary>A scenario's parameters in ticks and entries, and the rules of its version (spec/model.md §1, §5, §6, §22).</summary>
 internal sealed class GridParameters
 {
     private const double _fixedRetentionBytes = 64 << 20;

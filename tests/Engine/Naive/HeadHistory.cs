@@ -1,7 +1,7 @@
 namespace WalSweep.Tests.Engine.Naive;
 
 /// <summary>
-/// The position and rate of the head over the whole trial, across primaries. The ideal recovery is computed from it (docs/model.md
+/// The position and rate of the head over the whole trial, across primaries. The ideal recovery is computed from it (spec/model.md
 /// §11).
 /// </summary>
 internal sealed class HeadHistory(long horizon)

@@ -1,7 +1,7 @@
 namespace WalSweep.Tests.Engine.Naive;
 
 /// <summary>
-/// The link between the primary and one node, as message queues (docs/model.md §4). Everything sent during (i − 1, i] is one message. A
+/// The link between the primary and one node, as message queues (spec/model.md §4). Everything sent during (i − 1, i] is one message. A
 /// spike delays messages but never reorders them. Messages flow whoever is the primary, and carry only their send time. The term's head
 /// maps that time to entries.
 /// </summary>

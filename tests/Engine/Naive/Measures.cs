@@ -1,6 +1,6 @@
 namespace WalSweep.Tests.Engine.Naive;
 
-/// <summary>The counts and sums of a trial, in ticks and entries (docs/model.md §11).</summary>
+/// <summary>The counts and sums of a trial, in ticks and entries (spec/model.md §11).</summary>
 internal sealed class Measures
 {
     public int Events { get; set; }

@@ -1,6 +1,6 @@
 namespace WalSweep.Tests.Engine.Naive;
 
-/// <summary>The engine against the naive simulator, under random mixes of rules (docs/model.md §17, §22, §23).</summary>
+/// <summary>The engine against the naive simulator, under random mixes of rules (spec/model.md §17, §22, §23).</summary>
 [Sampled]
 public sealed class MixAgreementTests(ITestOutputHelper output)
 {

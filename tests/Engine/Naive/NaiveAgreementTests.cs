@@ -3,7 +3,7 @@ using System.Reflection;
 namespace WalSweep.Tests.Engine.Naive;
 
 /// <summary>
-/// Compares the event-driven engine with the naive simulator, which follows docs/model.md on a time grid and shares no code with it.
+/// Compares the event-driven engine with the naive simulator, which follows spec/model.md on a time grid and shares no code with it.
 /// For every scenario that fits the grid, the two outcomes must be equal, bit for bit.
 /// </summary>
 [Collection(nameof(GridComparison))]

@@ -13,7 +13,7 @@ internal sealed record NaiveResult(Outcome? Outcome, IReadOnlySet<Cause> Causes,
 }
 
 /// <summary>
-/// The second simulator. It follows docs/model.md literally and shares no code with the engine. It steps on a grid of dt = 2^-k
+/// The second simulator. It follows spec/model.md literally and shares no code with the engine. It steps on a grid of dt = 2^-k
 /// seconds, and rejects scenarios with an event between two grid points.
 /// </summary>
 internal static class NaiveSimulator

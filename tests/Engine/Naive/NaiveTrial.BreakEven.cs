@@ -1,6 +1,6 @@
 namespace WalSweep.Tests.Engine.Naive;
 
-/// <summary>V2 recommended reserves and replays WAL up to the break-even gap (docs/model.md §25).</summary>
+/// <summary>V2 recommended reserves and replays WAL up to the break-even gap (spec/model.md §25).</summary>
 internal sealed partial class NaiveTrial
 {
     /// <summary>The part of the copy time for which faster writes are taken for a burst.</summary>

@@ -1,6 +1,6 @@
 namespace WalSweep.Tests.Engine.Naive;
 
-/// <summary>Commit and blocking (docs/model.md §5).</summary>
+/// <summary>Commit and blocking (spec/model.md §5).</summary>
 internal sealed partial class NaiveTrial
 {
     private int _inSyncMembers;

@@ -1,6 +1,6 @@
 namespace WalSweep.Tests.Engine.Naive;
 
-/// <summary>Lost disks (docs/model.md §18).</summary>
+/// <summary>Lost disks (spec/model.md §18).</summary>
 internal sealed partial class NaiveTrial
 {
     private bool IsBlankPrimary(Node node) => node == _primary && node.Blank;

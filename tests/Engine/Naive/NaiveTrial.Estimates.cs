@@ -1,6 +1,6 @@
 namespace WalSweep.Tests.Engine.Naive;
 
-/// <summary>The rates that decisions believe in, and how the true ones are learned (docs/model.md §21).</summary>
+/// <summary>The rates that decisions believe in, and how the true ones are learned (spec/model.md §21).</summary>
 internal sealed partial class NaiveTrial
 {
     /// <summary>A rate is learned once it has been watched for this long without a break.</summary>

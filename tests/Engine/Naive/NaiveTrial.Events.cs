@@ -1,6 +1,6 @@
 namespace WalSweep.Tests.Engine.Naive;
 
-/// <summary>Which event is due first, and what handles it (docs/model.md §2).</summary>
+/// <summary>Which event is due first, and what handles it (spec/model.md §2).</summary>
 internal sealed partial class NaiveTrial
 {
     private enum Happening

@@ -1,6 +1,6 @@
 namespace WalSweep.Tests.Engine.Naive;
 
-/// <summary>Faults and what breaks with them (docs/model.md §4, §9).</summary>
+/// <summary>Faults and what breaks with them (spec/model.md §4, §9).</summary>
 internal sealed partial class NaiveTrial
 {
     private void Befall(Fault fault)

@@ -1,6 +1,6 @@
 namespace WalSweep.Tests.Engine.Naive;
 
-/// <summary>The WAL in flight must fit the device (docs/model.md §5).</summary>
+/// <summary>The WAL in flight must fit the device (spec/model.md §5).</summary>
 internal sealed partial class NaiveTrial
 {
     private bool _limitsInFlight;
@@ -41,7 +41,7 @@ internal sealed partial class NaiveTrial
 
     private double AcknowledgedSoon(Replica r) => r.Live ? _volume.HeadAt(r.Node.Link.AcknowledgedSoon) : r.AcknowledgedFrozen;
 
-    /// <summary>The peak counts what is in flight at this tick, and just before the next (docs/model.md §7).</summary>
+    /// <summary>The peak counts what is in flight at this tick, and just before the next (spec/model.md §7).</summary>
     private void MeasureInFlight()
     {
         if (_volume.Admitted > 0 && WaitsForReplicas && !_p.IsUncorrected)

@@ -1,6 +1,6 @@
 namespace WalSweep.Tests.Engine.Naive;
 
-/// <summary>Spikes, acknowledgements that are overdue, and how a replica leaves InSync (docs/model.md §4, §8).</summary>
+/// <summary>Spikes, acknowledgements that are overdue, and how a replica leaves InSync (spec/model.md §4, §8).</summary>
 internal sealed partial class NaiveTrial
 {
     private ReplicaState OutOfSync => _p.Excludes ? ReplicaState.Degraded : ReplicaState.Lagging;

@@ -1,6 +1,6 @@
 namespace WalSweep.Tests.Engine.Naive;
 
-/// <summary>Rebuilds beside a replica's old data (docs/model.md §8).</summary>
+/// <summary>Rebuilds beside a replica's old data (spec/model.md §8).</summary>
 internal sealed partial class NaiveTrial
 {
     private readonly Dictionary<Node, OldDisk?> _oldDisks = [];

@@ -1,6 +1,6 @@
 namespace WalSweep.Tests.Engine.Naive;
 
-/// <summary>V2.2 admits fewer writes so that a replay or a copy can end (docs/model.md §19).</summary>
+/// <summary>V2.2 admits fewer writes so that a replay or a copy can end (spec/model.md §19).</summary>
 internal sealed partial class NaiveTrial
 {
     /// <summary>Writes outrun a replay if they are faster than this part of its rate.</summary>

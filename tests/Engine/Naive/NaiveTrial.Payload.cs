@@ -1,6 +1,6 @@
 namespace WalSweep.Tests.Engine.Naive;
 
-/// <summary>Payloads and bases (docs/model.md §15).</summary>
+/// <summary>Payloads and bases (spec/model.md §15).</summary>
 internal sealed partial class NaiveTrial
 {
     private double _payloadsLostUpTo = double.NegativeInfinity;

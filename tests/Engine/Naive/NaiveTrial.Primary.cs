@@ -1,6 +1,6 @@
 namespace WalSweep.Tests.Engine.Naive;
 
-/// <summary>Which node is the primary, whether it serves, and who comes after it (docs/model.md §12).</summary>
+/// <summary>Which node is the primary, whether it serves, and who comes after it (spec/model.md §12).</summary>
 internal sealed partial class NaiveTrial
 {
     /// <summary>What a node says, as if its session had just been cut off, when a primary is to be chosen.</summary>

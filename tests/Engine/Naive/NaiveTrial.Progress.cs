@@ -1,6 +1,6 @@
 namespace WalSweep.Tests.Engine.Naive;
 
-/// <summary>V2.3 admits writes by the progress of a replay or a copy, and copies only where that helps (docs/model.md §20).</summary>
+/// <summary>V2.3 admits writes by the progress of a replay or a copy, and copies only where that helps (spec/model.md §20).</summary>
 internal sealed partial class NaiveTrial
 {
     /// <summary>The part of wal_slow_bytes from which on a gap nearly slows writes.</summary>

@@ -1,6 +1,6 @@
 namespace WalSweep.Tests.Engine.Naive;
 
-/// <summary>The promotion rules lag_limit and established (docs/model.md §23).</summary>
+/// <summary>The promotion rules lag_limit and established (spec/model.md §23).</summary>
 internal sealed partial class NaiveTrial
 {
     private bool _established = true;

@@ -1,6 +1,6 @@
 namespace WalSweep.Tests.Engine.Naive;
 
-/// <summary>The reason for the first recovery's outcome (docs/model.md §11).</summary>
+/// <summary>The reason for the first recovery's outcome (spec/model.md §11).</summary>
 internal sealed partial class NaiveTrial
 {
     private Cause ReasonOf(Ending ended)

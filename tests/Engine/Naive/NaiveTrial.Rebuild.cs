@@ -1,6 +1,6 @@
 namespace WalSweep.Tests.Engine.Naive;
 
-/// <summary>Contacts and rebuilds: probe, address refresh, registration, order, copy (docs/model.md §8).</summary>
+/// <summary>Contacts and rebuilds: probe, address refresh, registration, order, copy (spec/model.md §8).</summary>
 internal sealed partial class NaiveTrial
 {
     /// <summary>The present rebuild_rate, in bytes per tick.</summary>

@@ -1,6 +1,6 @@
 namespace WalSweep.Tests.Engine.Naive;
 
-/// <summary>How a replica comes back: handshake, catch-up, final barrier (docs/model.md §8).</summary>
+/// <summary>How a replica comes back: handshake, catch-up, final barrier (spec/model.md §8).</summary>
 internal sealed partial class NaiveTrial
 {
     private void Enter(Replica r, ReplicaState to, Cause cause)

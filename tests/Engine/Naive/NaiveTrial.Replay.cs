@@ -1,6 +1,6 @@
 namespace WalSweep.Tests.Engine.Naive;
 
-/// <summary>Replay: how fast, for how long, and whether to go on (docs/model.md §8).</summary>
+/// <summary>Replay: how fast, for how long, and whether to go on (spec/model.md §8).</summary>
 internal sealed partial class NaiveTrial
 {
     private double _catchupRate;

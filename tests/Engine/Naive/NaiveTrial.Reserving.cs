@@ -1,6 +1,6 @@
 namespace WalSweep.Tests.Engine.Naive;
 
-/// <summary>V2.2 reserves WAL for a replica that has no session (docs/model.md §19).</summary>
+/// <summary>V2.2 reserves WAL for a replica that has no session (spec/model.md §19).</summary>
 internal sealed partial class NaiveTrial
 {
     /// <summary>The part of wal_slow_bytes that may be reserved.</summary>

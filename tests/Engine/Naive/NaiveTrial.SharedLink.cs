@@ -1,6 +1,6 @@
 namespace WalSweep.Tests.Engine.Naive;
 
-/// <summary>Copies that share their link with the live writes (docs/model.md §26).</summary>
+/// <summary>Copies that share their link with the live writes (spec/model.md §26).</summary>
 internal sealed partial class NaiveTrial
 {
     private bool AnotherCopyWouldAdvance =>

@@ -1,6 +1,6 @@
 namespace WalSweep.Tests.Engine.Naive;
 
-/// <summary>Writes that are slowed down before the device is full (docs/model.md §7).</summary>
+/// <summary>Writes that are slowed down before the device is full (spec/model.md §7).</summary>
 internal sealed partial class NaiveTrial
 {
     /// <summary>The part of the limit to which the pinned WAL must fall before writes are let through again.</summary>

@@ -1,6 +1,6 @@
 namespace WalSweep.Tests.Engine.Naive;
 
-/// <summary>Primaries that have been replaced and do not know it, and who follows them (docs/model.md §13).</summary>
+/// <summary>Primaries that have been replaced and do not know it, and who follows them (spec/model.md §13).</summary>
 internal sealed partial class NaiveTrial
 {
     private readonly List<StalePrimary> _stalePrimaries = [];

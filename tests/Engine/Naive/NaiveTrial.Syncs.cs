@@ -1,6 +1,6 @@
 namespace WalSweep.Tests.Engine.Naive;
 
-/// <summary>Live replicas that make WAL durable only now and then, and the WAL that is kept until they do (docs/model.md §6).</summary>
+/// <summary>Live replicas that make WAL durable only now and then, and the WAL that is kept until they do (spec/model.md §6).</summary>
 internal sealed partial class NaiveTrial
 {
     private long _nextSync;

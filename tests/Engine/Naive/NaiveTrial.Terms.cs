@@ -1,6 +1,6 @@
 namespace WalSweep.Tests.Engine.Naive;
 
-/// <summary>How a term begins and who is in it (docs/model.md §13), and what a trial starts with (§16).</summary>
+/// <summary>How a term begins and who is in it (spec/model.md §13), and what a trial starts with (§16).</summary>
 internal sealed partial class NaiveTrial
 {
     private const int _mostTerms = 64;

@@ -1,6 +1,6 @@
 namespace WalSweep.Tests.Engine.Naive;
 
-/// <summary>Pins, the tail, the device and the rates that follow from them (docs/model.md §6, §7).</summary>
+/// <summary>Pins, the tail, the device and the rates that follow from them (spec/model.md §6, §7).</summary>
 internal sealed partial class NaiveTrial
 {
     /// <summary>Entries per tick at which the head would move if the device were not full and nobody paced it.</summary>

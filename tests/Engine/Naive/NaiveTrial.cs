@@ -1,7 +1,7 @@
 namespace WalSweep.Tests.Engine.Naive;
 
 /// <summary>
-/// One trial on the grid. Each tick moves everything, then handles the due events one at a time, in the order of docs/model.md §2.
+/// One trial on the grid. Each tick moves everything, then handles the due events one at a time, in the order of spec/model.md §2.
 /// </summary>
 internal sealed partial class NaiveTrial
 {

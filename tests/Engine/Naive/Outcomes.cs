@@ -1,6 +1,6 @@
 namespace WalSweep.Tests.Engine.Naive;
 
-/// <summary>From what was measured to the outcome (docs/model.md §11).</summary>
+/// <summary>From what was measured to the outcome (spec/model.md §11).</summary>
 internal static class Outcomes
 {
     public static Outcome Summarise(

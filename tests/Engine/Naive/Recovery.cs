@@ -1,6 +1,6 @@
 namespace WalSweep.Tests.Engine.Naive;
 
-/// <summary>What docs/model.md §11 measures of one episode.</summary>
+/// <summary>What spec/model.md §11 measures of one episode.</summary>
 internal sealed class Recovery
 {
     /// <summary>When the live stream before it ended.</summary>
@@ -32,7 +32,7 @@ internal sealed class Recovery
     /// <summary>Where the tail was when the new term began that made the node reachable; null: no term did.</summary>
     public double? TailOfNewTerm { get; set; }
 
-    /// <summary>A replica is reachable again when it joins a term, before a pinned position is set back (docs/model.md §25).</summary>
+    /// <summary>A replica is reachable again when it joins a term, before a pinned position is set back (spec/model.md §25).</summary>
     public double? PositionWhenJoined { get; set; }
 
     /// <summary>Whether its disk held something valid.</summary>

@@ -3,7 +3,7 @@ using System.Numerics;
 namespace WalSweep.Tests.Engine.Naive;
 
 /// <summary>
-/// The history that no node knows (docs/model.md §14): for every LSN the set of terms whose entry of that LSN was acknowledged,
+/// The history that no node knows (spec/model.md §14): for every LSN the set of terms whose entry of that LSN was acknowledged,
 /// as the bits of a number. What was lost and what leaked is found out entry by entry.
 /// </summary>
 internal sealed class Safety(long firstLsn)

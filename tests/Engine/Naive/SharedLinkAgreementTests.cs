@@ -1,6 +1,6 @@
 namespace WalSweep.Tests.Engine.Naive;
 
-/// <summary>The engine against the naive simulator, where copies share their link with the live writes (docs/model.md §26).</summary>
+/// <summary>The engine against the naive simulator, where copies share their link with the live writes (spec/model.md §26).</summary>
 [Sampled]
 public sealed class SharedLinkAgreementTests(ITestOutputHelper output)
 {

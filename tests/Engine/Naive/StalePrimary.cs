@@ -1,7 +1,7 @@
 namespace WalSweep.Tests.Engine.Naive;
 
 /// <summary>
-/// A primary that has been replaced, has not heard so and goes on writing (docs/model.md §13). Its head moves in a straight line
+/// A primary that has been replaced, has not heard so and goes on writing (spec/model.md §13). Its head moves in a straight line
 /// since the last change of its rate, as if it had stood still before; once nothing commits any more it goes no further than the
 /// in-flight limit.
 /// </summary>

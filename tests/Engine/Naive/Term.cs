@@ -1,6 +1,6 @@
 namespace WalSweep.Tests.Engine.Naive;
 
-/// <summary>The time for which one node writes as primary (docs/model.md §13): from its promotion or its restart in place.</summary>
+/// <summary>The time for which one node writes as primary (spec/model.md §13): from its promotion or its restart in place.</summary>
 /// <param name="Number">0 for the one that the trial starts in.</param>
 /// <param name="Epoch">What the nodes know of it.</param>
 /// <param name="Primary">Who writes.</param>

@@ -1,7 +1,7 @@
 namespace WalSweep.Tests.Engine.Naive;
 
 /// <summary>
-/// The WAL that a primary writes in one term: the head with its past, the tail, the commit and the device (docs/model.md §3, §5, §7).
+/// The WAL that a primary writes in one term: the head with its past, the tail, the commit and the device (spec/model.md §3, §5, §7).
 /// </summary>
 internal sealed class Volume
 {

@@ -1,6 +1,6 @@
 namespace WalSweep.Tests.Engine;
 
-/// <summary>Hook answers that no built-in protocol gives. The expected outcomes come from arithmetic (docs/model.md §17).</summary>
+/// <summary>Hook answers that no built-in protocol gives. The expected outcomes come from arithmetic (spec/model.md §17).</summary>
 public class HookAnswerTests
 {
     private const double _gib = 1024 * 1024 * 1024;

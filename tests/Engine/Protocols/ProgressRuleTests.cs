@@ -1,7 +1,7 @@
 namespace WalSweep.Tests.Engine;
 
 /// <summary>
-/// What docs/model.md §20 and §21 promise, in random scenarios. Each condition is worked out from the replicas, not read from the view
+/// What spec/model.md §20 and §21 promise, in random scenarios. Each condition is worked out from the replicas, not read from the view
 /// that the hook was shown. Each test also counts the cases in which its rule mattered.
 /// </summary>
 [Sampled]

@@ -1,7 +1,7 @@
 namespace WalSweep.Tests.Engine;
 
 /// <summary>
-/// Calculated scenarios for each rule of V2 recommended (docs/model.md §25). Clients write 1,000 entries a second, and 5,000 are
+/// Calculated scenarios for each rule of V2 recommended (spec/model.md §25). Clients write 1,000 entries a second, and 5,000 are
 /// replayed. A copy is ordered after 1 s and takes 100 s. So the break-even is 404,000 entries, or 505,000 without writes. A replica
 /// whose link is down from 1 s to t ends its handshake at t + 0.5 s, with a gap of 1,000 × (t − 0.5).
 /// </summary>

@@ -1,6 +1,6 @@
 namespace WalSweep.Tests.Engine;
 
-/// <summary>The rules that V2.2 adds to V2.1 (docs/model.md §19).</summary>
+/// <summary>The rules that V2.2 adds to V2.1 (spec/model.md §19).</summary>
 public enum V22Rule
 {
     ReserveFromBreak,

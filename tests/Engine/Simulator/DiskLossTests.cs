@@ -3,7 +3,7 @@ using WalSweep.Tests.Engine.Naive;
 namespace WalSweep.Tests.Engine;
 
 /// <summary>
-/// Lost disks (docs/model.md §18). Expected values are calculated from <see cref="GoldenTrial.Base"/>: 10 writes per second, a latency
+/// Lost disks (spec/model.md §18). Expected values are calculated from <see cref="GoldenTrial.Base"/>: 10 writes per second, a latency
 /// of 1 s, an fsync of 2 s, a lease of 10 s and a control-plane cycle every 50 s.
 /// </summary>
 [Sampled]

@@ -1,6 +1,6 @@
 namespace WalSweep.Tests.Engine;
 
-/// <summary>A lease ends when nobody renews it (docs/model.md §12). Leases last 10 s here.</summary>
+/// <summary>A lease ends when nobody renews it (spec/model.md §12). Leases last 10 s here.</summary>
 [Sampled]
 public sealed class LeaseTests
 {

@@ -3,7 +3,7 @@ using WalSweep.Tests.Engine.Naive;
 namespace WalSweep.Tests.Engine;
 
 /// <summary>
-/// Changes of the rebuild rate (docs/model.md §9). Expected values are calculated from <see cref="GoldenTrial.Base"/>: 600 bytes at 20
+/// Changes of the rebuild rate (spec/model.md §9). Expected values are calculated from <see cref="GoldenTrial.Base"/>: 600 bytes at 20
 /// per second. The link is down from 100 s to 112 s, which leaves a backlog of 130 entries. V2 orders a rebuild at 125 s.
 /// </summary>
 public sealed class RebuildRateTests

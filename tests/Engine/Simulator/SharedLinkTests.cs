@@ -1,6 +1,6 @@
 namespace WalSweep.Tests.Engine;
 
-/// <summary>A copy that shares its link with the live stream (docs/model.md §26).</summary>
+/// <summary>A copy that shares its link with the live stream (spec/model.md §26).</summary>
 public sealed class SharedLinkTests
 {
     private const double _entryBytes = 4096;

@@ -3,7 +3,7 @@ using WalSweep.Tests.Engine.Naive;
 namespace WalSweep.Tests.Engine;
 
 /// <summary>
-/// blocked_s counts every second in which clients offer writes and the primary cannot commit them (docs/model.md §3). The volume
+/// blocked_s counts every second in which clients offer writes and the primary cannot commit them (spec/model.md §3). The volume
 /// writes 2 entries a second, so it never fills inflight_entries.
 /// </summary>
 public sealed class StallTests

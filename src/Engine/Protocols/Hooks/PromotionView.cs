@@ -29,7 +29,7 @@ public readonly record struct CandidateReport
     public required int Epoch { get; init; }
 
     /// <summary>
-    /// The last entry that it has received. That is durable by the time of the report (docs/model.md §12), so this
+    /// The last entry that it has received. That is durable by the time of the report (spec/model.md §12), so this
     /// differs from <see cref="DurableLsn"/> only in reports that tests make up.
     /// </summary>
     public required double ApparentLsn { get; init; }

@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 namespace WalSweep.Engine;
 
 /// <summary>
-/// The answers of a <see cref="RuleSet"/>, as data (docs/model.md §22). The simulator is compiled once for all mixes. Each answer comes
+/// The answers of a <see cref="RuleSet"/>, as data (spec/model.md §22). The simulator is compiled once for all mixes. Each answer comes
 /// from the <see cref="Choice"/> of its rule, so no behaviour is written twice.
 /// </summary>
 internal readonly struct MixedRules : IRules

@@ -1,6 +1,6 @@
 namespace WalSweep.Engine;
 
-/// <summary>The choices of the promotion rule that no version has (docs/model.md §23).</summary>
+/// <summary>The choices of the promotion rule that no version has (spec/model.md §23).</summary>
 internal static class Promotions
 {
     /// <summary>

@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace WalSweep.Engine;
 
-// docs/model.md §23: what two promotion rules need besides the reports: the primary's last heartbeat, and a wait before it serves.
+// spec/model.md §23: what two promotion rules need besides the reports: the primary's last heartbeat, and a wait before it serves.
 internal partial struct Simulator<TRules, TScope, TObserver>
 {
     /// <summary>Call before anything that can end the primary's heartbeats. Until then, their LSN follows from the head.</summary>

@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace WalSweep.Engine;
 
-// docs/model.md §12 and §13: who becomes primary, and how everybody joins a new term.
+// spec/model.md §12 and §13: who becomes primary, and how everybody joins a new term.
 internal partial struct Simulator<TRules, TScope, TObserver>
 {
     [InlineArray(ScenarioParameters.MaxReplicas)]

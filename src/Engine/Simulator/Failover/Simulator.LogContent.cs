@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 
 namespace WalSweep.Engine;
 
-// docs/model.md §14: the content of each node's log, and whether acknowledged entries survive. Nothing is recorded during the first term,
+// spec/model.md §14: the content of each node's log, and whether acknowledged entries survive. Nothing is recorded during the first term,
 // since all entries belong to it.
 internal partial struct Simulator<TRules, TScope, TObserver>
 {

@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace WalSweep.Engine;
 
-// docs/model.md §12: whether the primary serves and has its lease, and how its faults affect the replicas.
+// spec/model.md §12: whether the primary serves and has its lease, and how its faults affect the replicas.
 internal partial struct Simulator<TRules, TScope, TObserver>
 {
     [MethodImpl(MethodImplOptions.AggressiveInlining)]

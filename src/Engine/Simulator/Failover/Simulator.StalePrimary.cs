@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 
 namespace WalSweep.Engine;
 
-// docs/model.md §13: a primary that was replaced and does not know it.
+// spec/model.md §13: a primary that was replaced and does not know it.
 internal partial struct Simulator<TRules, TScope, TObserver>
 {
     private readonly double StaleUncommittedEntries => _s.Parameters.IsUncorrected ? _s.Parameters.InflightEntries : _s.UncommittedEntries;

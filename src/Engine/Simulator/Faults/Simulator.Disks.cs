@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace WalSweep.Engine;
 
-// docs/model.md §18: a node crashes and returns with an empty disk.
+// spec/model.md §18: a node crashes and returns with an empty disk.
 internal partial struct Simulator<TRules, TScope, TObserver>
 {
     [MethodImpl(MethodImplOptions.AggressiveInlining)]

@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace WalSweep.Engine;
 
-// docs/model.md §4 and §9: what faults do, mainly to a live replica's stream.
+// spec/model.md §4 and §9: what faults do, mainly to a live replica's stream.
 internal partial struct Simulator<TRules, TScope, TObserver>
 {
     [MethodImpl(MethodImplOptions.NoInlining)]

@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace WalSweep.Engine;
 
-// docs/model.md §15 and §16: payloads outside the WAL, the base for rebuilds, and starting states.
+// spec/model.md §15 and §16: payloads outside the WAL, the base for rebuilds, and starting states.
 internal partial struct Simulator<TRules, TScope, TObserver>
 {
     /// <summary>

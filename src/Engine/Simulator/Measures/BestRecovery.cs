@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 namespace WalSweep.Engine;
 
 /// <summary>
-/// The fastest recovery with the WAL that the version keeps (docs/model.md §11). Two hypothetical recoveries chase the trial's head: a
+/// The fastest recovery with the WAL that the version keeps (spec/model.md §11). Two hypothetical recoveries chase the trial's head: a
 /// catch-up at full rate from when the replica is reachable again, and a rebuild begun at the best moment after that. The first to get
 /// within one barrier of the head counts.
 /// </summary>

@@ -4,7 +4,7 @@ using System.Runtime.CompilerServices;
 namespace WalSweep.Engine;
 
 /// <summary>
-/// Integrates the WAL that pins keep beyond the window, and tracks the peak (docs/model.md §7). Between two calls each pin's lag is a line,
+/// Integrates the WAL that pins keep beyond the window, and tracks the peak (spec/model.md §7). Between two calls each pin's lag is a line,
 /// so their maximum can be integrated exactly. Each call at a new time rounds, so a further one would change released rows.
 /// </summary>
 internal struct PinMeter

@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace WalSweep.Engine;
 
-// docs/model.md §11: episodes, the first recovery, and the best one for the WAL that was kept.
+// spec/model.md §11: episodes, the first recovery, and the best one for the WAL that was kept.
 internal partial struct Simulator<TRules, TScope, TObserver>
 {
     [MethodImpl(MethodImplOptions.AggressiveInlining)]

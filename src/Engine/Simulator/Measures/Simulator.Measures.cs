@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace WalSweep.Engine;
 
-// docs/model.md §11: what is measured.
+// spec/model.md §11: what is measured.
 internal partial struct Simulator<TRules, TScope, TObserver>
 {
     /// <summary>Adds up the time spent in the replica's current state.</summary>

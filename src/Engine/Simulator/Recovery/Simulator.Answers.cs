@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 
 namespace WalSweep.Engine;
 
-// docs/model.md §8 and §17: what hooks 2 and 3 are asked, and how their answers are checked.
+// spec/model.md §8 and §17: what hooks 2 and 3 are asked, and how their answers are checked.
 internal partial struct Simulator<TRules, TScope, TObserver>
 {
     [MethodImpl(MethodImplOptions.AggressiveInlining)]

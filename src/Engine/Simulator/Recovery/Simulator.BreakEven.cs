@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace WalSweep.Engine;
 
-// docs/model.md §25: what the rules of V2 recommended need beyond those of other versions.
+// spec/model.md §25: what the rules of V2 recommended need beyond those of other versions.
 internal partial struct Simulator<TRules, TScope, TObserver>
 {
     /// <summary>A new primary can tell where a log agrees with its own only if no stale primary writes, and tails are truncated.</summary>

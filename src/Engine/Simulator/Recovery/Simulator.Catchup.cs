@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace WalSweep.Engine;
 
-// docs/model.md §8: handshake, replay, final barrier, and the return to InSync.
+// spec/model.md §8: handshake, replay, final barrier, and the return to InSync.
 internal partial struct Simulator<TRules, TScope, TObserver>
 {
     private void BeginHandshake(ref Replica replica)

@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace WalSweep.Engine;
 
-// docs/model.md §8: how a replica that is out of sync is found, made known, and given an order. Periodic times are
+// spec/model.md §8: how a replica that is out of sync is found, made known, and given an order. Periodic times are
 // computed here when they are needed.
 internal partial struct Simulator<TRules, TScope, TObserver>
 {

@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 
 namespace WalSweep.Engine;
 
-// docs/model.md §21: the rates that hooks see, until a replay or a copy has shown the true ones.
+// spec/model.md §21: the rates that hooks see, until a replay or a copy has shown the true ones.
 internal partial struct Simulator<TRules, TScope, TObserver>
 {
     /// <summary>How long replays or copies must go on before their rate is known, in seconds.</summary>

@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace WalSweep.Engine;
 
-// docs/model.md §8: a rebuild that leaves the replica's old data alone until it has ended.
+// spec/model.md §8: a rebuild that leaves the replica's old data alone until it has ended.
 internal partial struct Simulator<TRules, TScope, TObserver>
 {
     private readonly bool RebuildsBeside => _s.Parameters.RebuildTarget == RebuildTarget.Beside;

@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace WalSweep.Engine;
 
-// docs/model.md §8: how fast replicas replay, and what a protocol is asked when a rate changes.
+// spec/model.md §8: how fast replicas replay, and what a protocol is asked when a rate changes.
 internal partial struct Simulator<TRules, TScope, TObserver>
 {
     private readonly bool TimesStalls

@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace WalSweep.Engine;
 
-// docs/model.md §8: rebuilds, from the verdict that one is needed to the end of its copy.
+// spec/model.md §8: rebuilds, from the verdict that one is needed to the end of its copy.
 internal partial struct Simulator<TRules, TScope, TObserver>
 {
     /// <summary>Whether live WAL is streamed to a replica during its copy, instead of being kept.</summary>

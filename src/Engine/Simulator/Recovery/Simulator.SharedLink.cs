@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace WalSweep.Engine;
 
-// docs/model.md §26: copies that share their link with the live writes. Few trials do, so none of this work is inlined.
+// spec/model.md §26: copies that share their link with the live writes. Few trials do, so none of this work is inlined.
 internal partial struct Simulator<TRules, TScope, TObserver>
 {
     private readonly bool SharesLink

@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace WalSweep.Engine;
 
-// docs/model.md §8: a replica goes from one state to another.
+// spec/model.md §8: a replica goes from one state to another.
 internal partial struct Simulator<TRules, TScope, TObserver>
 {
     /// <summary>Whether the trial can end once no fault or node event is pending.</summary>

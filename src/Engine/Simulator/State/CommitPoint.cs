@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 namespace WalSweep.Engine;
 
 /// <summary>
-/// What is committed (docs/model.md §5). Within a term it never goes back, and writes are blocked only while it stands still.
+/// What is committed (spec/model.md §5). Within a term it never goes back, and writes are blocked only while it stands still.
 /// </summary>
 internal struct CommitPoint
 {

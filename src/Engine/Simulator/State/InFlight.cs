@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace WalSweep.Engine;
 
-/// <summary>The limit on writes that keeps the WAL in flight within the device (docs/model.md §5).</summary>
+/// <summary>The limit on writes that keeps the WAL in flight within the device (spec/model.md §5).</summary>
 internal struct InFlight
 {
     /// <summary>At the full rate that fits, the device would stay exactly full, and rounding would stop the head again and again.</summary>

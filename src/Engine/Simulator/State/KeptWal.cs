@@ -4,7 +4,7 @@ using System.Runtime.CompilerServices;
 namespace WalSweep.Engine;
 
 /// <summary>
-/// Which WAL the primary keeps (docs/model.md §6): the pins, the tail that follows from them, and how much they have kept so far.
+/// Which WAL the primary keeps (spec/model.md §6): the pins, the tail that follows from them, and how much they have kept so far.
 /// <para>That amount is an integral over lines, so it must be brought up to date before a pin or the head changes its line. Therefore only
 /// this type sets the motion of the head or of a node. <c>EngineSourceTests</c> looks for other files that do.</para>
 /// </summary>

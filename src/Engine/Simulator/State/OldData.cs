@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace WalSweep.Engine;
 
-/// <summary>What a replica had when a rebuild began beside it (docs/model.md §8).</summary>
+/// <summary>What a replica had when a rebuild began beside it (spec/model.md §8).</summary>
 internal struct OldData
 {
     public double Position;

@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 namespace WalSweep.Engine;
 
 /// <summary>
-/// Whether the primary serves, and its lease with the control plane (docs/model.md §12 and §23). Every pause in serving is timed. A
+/// Whether the primary serves, and its lease with the control plane (spec/model.md §12 and §23). Every pause in serving is timed. A
 /// fence ends with a crash, or when the control plane renews the lease.
 /// </summary>
 internal struct PrimaryRole

@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace WalSweep.Engine;
 
-/// <summary>The primary's view of a replica (docs/model.md §8).</summary>
+/// <summary>The primary's view of a replica (spec/model.md §8).</summary>
 public enum ReplicaState : byte
 {
     /// <summary>In sync with the primary; the only state that counts for durability.</summary>

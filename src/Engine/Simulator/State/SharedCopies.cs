@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace WalSweep.Engine;
 
-/// <summary>What the measures need to know of copies on a shared link (docs/model.md §26). No decision reads it.</summary>
+/// <summary>What the measures need to know of copies on a shared link (spec/model.md §26). No decision reads it.</summary>
 internal struct SharedCopies
 {
     private BytesByNode _sentBytes;

@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 namespace WalSweep.Engine;
 
 /// <summary>
-/// A period in which one node writes as primary, and what happened to its entries (docs/model.md §13 and §14). This is the simulator's
+/// A period in which one node writes as primary, and what happened to its entries (spec/model.md §13 and §14). This is the simulator's
 /// view; no node has it. Positions are whole entries.
 /// </summary>
 /// <remarks>
@@ -167,7 +167,7 @@ internal struct Stretches
 }
 
 /// <summary>
-/// A primary that was replaced, does not know it, and goes on writing (docs/model.md §13). Positions are in entries,
+/// A primary that was replaced, does not know it, and goes on writing (spec/model.md §13). Positions are in entries,
 /// times in seconds.
 /// </summary>
 internal struct StalePrimary

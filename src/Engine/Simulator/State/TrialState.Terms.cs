@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 
 namespace WalSweep.Engine;
 
-// docs/model.md §12 to §14: current terms, stale primaries and logs, for observers. The simulator records a log only when a stream, session
+// spec/model.md §12 to §14: current terms, stale primaries and logs, for observers. The simulator records a log only when a stream, session
 // or term ends, so these are computed on demand.
 public partial struct TrialState
 {
@@ -13,7 +13,7 @@ public partial struct TrialState
     /// <summary>Whether the primary has fenced itself because its lease ran out.</summary>
     public readonly bool IsFenced => Role.IsFenced;
 
-    /// <summary>The head at the primary's last heartbeat before a time, which must not be before now (docs/model.md §23).</summary>
+    /// <summary>The head at the primary's last heartbeat before a time, which must not be before now (spec/model.md §23).</summary>
     internal readonly double HeartbeatLsnAt(double timeS)
     {
         if (!Role.Serves || Role.IsLost || ControlPlaneDown)

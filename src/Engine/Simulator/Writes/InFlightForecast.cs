@@ -126,7 +126,7 @@ internal static class InFlightForecast
         return head with { SinceS = head.SinceS + delayS };
     }
 
-    /// <summary>Adds one way over the link to a delay, by the table of docs/model.md §4. False while a spike lets nothing arrive.</summary>
+    /// <summary>Adds one way over the link to a delay, by the table of spec/model.md §4. False while a spike lets nothing arrive.</summary>
     private static bool TryAddLeg(in Replica replica, double latencyS, double atS, ref double delayS, ref double cornerS)
     {
         delayS += latencyS;

@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace WalSweep.Engine;
 
-// docs/model.md §3 and §5: the head, what is committed, and when writes block.
+// spec/model.md §3 and §5: the head, what is committed, and when writes block.
 internal partial struct Simulator<TRules, TScope, TObserver>
 {
     /// <summary>True for sync_all under a version that drops excluded replicas: any number of InSync replicas is enough.</summary>

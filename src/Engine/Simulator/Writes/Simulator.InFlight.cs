@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace WalSweep.Engine;
 
-// docs/model.md §5: while commits advance, the writes that wait for their acknowledgements must fit the WAL device.
+// spec/model.md §5: while commits advance, the writes that wait for their acknowledgements must fit the WAL device.
 internal partial struct Simulator<TRules, TScope, TObserver>
 {
     private readonly bool WatchesInFlight

@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace WalSweep.Engine;
 
-// docs/model.md §3 and §7: writes are slowed down before the WAL device is full, or paced so that a replica can recover.
+// spec/model.md §3 and §7: writes are slowed down before the WAL device is full, or paced so that a replica can recover.
 internal partial struct Simulator<TRules, TScope, TObserver>
 {
     /// <summary>

@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace WalSweep.Engine;
 
-// docs/model.md §6: live replicas that sync only periodically, and so pin WAL on the primary.
+// spec/model.md §6: live replicas that sync only periodically, and so pin WAL on the primary.
 internal partial struct Simulator<TRules, TScope, TObserver>
 {
     private bool SyncsAtTimes

@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace WalSweep.Engine;
 
-// docs/model.md §2: if two settings are equal, the head stops exactly at a limit. Rounding must not decide that it has passed it.
+// spec/model.md §2: if two settings are equal, the head stops exactly at a limit. Rounding must not decide that it has passed it.
 // Positions keep their rounding errors, because removing those would change the last bits of rows that are right.
 internal partial struct Simulator<TRules, TScope, TObserver>
 {

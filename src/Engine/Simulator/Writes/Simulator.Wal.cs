@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace WalSweep.Engine;
 
-// docs/model.md §6 and §7: what WAL is kept, and what happens when it does not fit.
+// spec/model.md §6 and §7: what WAL is kept, and what happens when it does not fit.
 internal partial struct Simulator<TRules, TScope, TObserver>
 {
     private readonly bool Reserves

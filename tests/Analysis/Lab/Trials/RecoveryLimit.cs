@@ -1,7 +1,7 @@
 namespace WalSweep.Tests.Analysis.Trials;
 
 /// <summary>
-/// The fastest recovery from one outage that the WAL device and the rates allow without slowing writes (docs/model.md §11). It is
+/// The fastest recovery from one outage that the WAL device and the rates allow without slowing writes (spec/model.md §11). It is
 /// calculated, so it depends on no version, retention or control plane.
 /// </summary>
 /// <param name="LagS">The least time for which the replica is reachable but behind; +∞ if it cannot recover by the horizon.</param>
@@ -170,7 +170,7 @@ internal readonly record struct RecoveryLimit(double LagS, double UnnoticedS)
             return bestS;
         }
 
-        /// <summary>On a shared link, the writes of each phase slow the copy down, or set it back (docs/model.md §26).</summary>
+        /// <summary>On a shared link, the writes of each phase slow the copy down, or set it back (spec/model.md §26).</summary>
         private double StreamedCopyEndsS(double startS, double position)
         {
             var leftBytes = _p.CopyBytesAfter(Math.Max(0, HeadAt(startS) - position));

@@ -1,6 +1,6 @@
 namespace WalSweep.Tests.Engine.Rules;
 
-/// <summary>The rules that no version has (docs/model.md §23).</summary>
+/// <summary>The rules that no version has (spec/model.md §23).</summary>
 public sealed class PromotionRuleTests
 {
     private static readonly ProtocolVersion _lagLimit = With(Behaviour.V15, Behaviour.LagLimit);
