@@ -67,7 +67,7 @@ public readonly record struct ScenarioProblem(int? FaultIndex, Fault Fault, stri
             : Rule;
 }
 
-/// <summary>The rules for a scenario's parameters (docs/config-format.md) and faults (spec/model.md §9).</summary>
+/// <summary>The rules for a scenario's parameters (docs/config.md) and faults (spec/model.md §9).</summary>
 internal static class ScenarioRules
 {
     public const string OrderRule = "faults must be in the order of their times, none before 0";

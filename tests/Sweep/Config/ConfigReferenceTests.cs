@@ -13,7 +13,7 @@ public partial class ConfigReferenceTests
     public void The_reference_tables_match_the_declarations()
     {
         DerivedTable.Check(
-            "docs/config-format.md",
+            Page,
             "## Distributions",
             ["| key | arguments | meaning |", "|---|---|---|", .. DistributionFamily.All.Select(Row)]);
         CheckSection("## `parameters`: cluster and WAL", VolumeParameters.All);
