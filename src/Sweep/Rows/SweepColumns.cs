@@ -64,7 +64,7 @@ internal static class SweepColumns
 }
 
 /// <summary>
-/// Metadata common to a sweep's Parquet files (docs/formats.md). It must not depend on the count, because extending a sweep keeps
+/// Metadata common to a sweep's Parquet files (docs/results.md). It must not depend on the count, because extending a sweep keeps
 /// finished files.
 /// </summary>
 internal static class SweepMetadata

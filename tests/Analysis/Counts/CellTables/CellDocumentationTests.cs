@@ -3,11 +3,11 @@ using WalSweep.Tests.Sweep.Running;
 
 namespace WalSweep.Tests.Analysis.CellTables;
 
-/// <summary>What docs/formats.md says about the columns of the cell files follows from their declarations.</summary>
+/// <summary>What docs/results.md says about the columns of the cell files follows from their declarations.</summary>
 [Collection(RowDocumentationTests.Page)]
 public sealed class CellDocumentationTests
 {
-    internal const string Page = "docs/formats.md";
+    internal const string Page = "docs/results.md";
 
     /// <summary>A column that an earlier file has too is not described again. The text above the table names it as a join key.</summary>
     [Fact]
