@@ -7,12 +7,12 @@ using WalSweep.Tests.Sweep.Running;
 
 namespace WalSweep.Tests.Sweep.Results;
 
-/// <summary>Checks the format versions in docs/results.md, and the queries in docs/columns.md and the guide.</summary>
+/// <summary>Checks the format versions in docs/releases.md, and the queries in docs/columns.md and the guide.</summary>
 [Collection(RowDocumentationTests.Page)]
 [Heavy]
 public sealed partial class ResultsPageTests(ITestOutputHelper output, NotebookSweep sweep)
 {
-    private const string Page = "docs/results.md";
+    private const string Page = "docs/releases.md";
 
     /// <summary>
     /// The oldest supported versions are those in tests/Sweep/Results/Released, which <see cref="StoredFolderTests"/> opens.
@@ -22,16 +22,15 @@ public sealed partial class ResultsPageTests(ITestOutputHelper output, NotebookS
     {
         var counts = SweepTally.FormatOf(SmallSweep.Config(1)).Split(',')[0];
         var stored = JsonNode.Parse(File.ReadAllText(new ResultsLayout(StoredFolder.PathOf("all-rows")).ManifestPath))!["sweep"]!;
-        (string, string, string)[] expected =
-        [
-            ("schema", Text(RowColumns.SchemaVersion), stored["schema_version"]!.ToString()),
-            ("counts", counts["counts ".Length..], stored["tally_format"]!.ToString().Split(' ', ',')[1]),
-            ("model", Text(Simulation.ModelVersion), "any"),
-            ("cells", Text(CellFiles.Version), ""),
-        ];
-        Assert.Equal(expected, DerivedTable.Read(Page, "## Format versions").Select(row => (row[0], row[1], row[2])));
+        var oldestCounts = stored["tally_format"]!.ToString().Split(' ', ',')[1];
+        string[] oldest = [stored["schema_version"]!.ToString(), oldestCounts, Text(StoredFolder.Model)];
+        string[] current =
+            [Text(RowColumns.SchemaVersion), counts["counts ".Length..], Text(Simulation.ModelVersion), Text(CellFiles.Version)];
+        var releases = DerivedTable.Read(Page, "## Format versions");
+        Assert.Equal(oldest, releases[0][3..6]);
+        Assert.Equal(current, releases[^1][3..7]);
         var models = Enumerable.Range(StoredFolder.Model, Simulation.ModelVersion - StoredFolder.Model + 1).Select(Text);
-        Assert.Equal(models, DerivedTable.Read("docs/releases.md", "## Folders of another model").Select(row => row[0]));
+        Assert.Equal(models, DerivedTable.Read(Page, "## Folders of another model").Select(row => row[0]));
     }
 
     /// <summary>The tables below the queries are what DuckDB answers on the results of the sweep regions.</summary>
