@@ -79,7 +79,7 @@ public class TransitionTests
 
             ## Where the ablations differ from V2
 
-            An [ablation](../../docs/other-versions.md) is V2 with one rule replaced.
+            An [ablation](../../docs/versions.md#other-versions) is V2 with one rule replaced.
 
             | ablation | from | to | causes only of the ablation | causes only of V2 |
             |---|---|---|---|---|

@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 namespace WalSweep.Engine;
 
 /// <summary>
-/// V2.3 (spec/v2-amended.md). Each member names the rule that it belongs to. An estimated rate may choose between a replay and a
+/// V2.3 (docs/earlier-designs.md). Each member names the rule that it belongs to. An estimated rate may choose between a replay and a
 /// copy, but neither depends on it to succeed: writes are paced by progress.
 /// </summary>
 public readonly struct ProtocolV23 : IProtocol

@@ -9,7 +9,7 @@ internal sealed class Variant(
     string name, string label, ProtocolVersion of, RuleSet? rules, IReadOnlyDictionary<ParameterDefinition, ParameterSpec> settings)
     : ProtocolVersion(name, label, comparedWith: of)
 {
-    /// <summary>SeaweedFS's failover until 2 April 2026, which also has a lease (docs/other-versions.md).</summary>
+    /// <summary>SeaweedFS's failover until 2 April 2026, which also has a lease (docs/versions.md).</summary>
     public static readonly Variant V15WithLagLimit = new(
         "v1_5_built", "V1.5 with a lag limit", V15,
         V15.Rules!.Value.With(Rule.Promotion, Behaviour.LagLimit).With(Rule.Fencing, Behaviour.V2));

@@ -1,6 +1,6 @@
 namespace WalSweep.Tests.Engine;
 
-/// <summary>The parts of V2.3's rules that can be left out one at a time (spec/v2-amended.md).</summary>
+/// <summary>The parts of V2.3's rules that can be left out one at a time (docs/earlier-designs.md).</summary>
 public enum V23Rule
 {
     KeepWal,

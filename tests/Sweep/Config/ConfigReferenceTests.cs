@@ -19,7 +19,7 @@ public partial class ConfigReferenceTests
         CheckSection("## `parameters`: cluster and WAL", VolumeParameters.All);
         CheckSection("## `parameters`: recovery", RecoveryParameters.All);
         CheckSection("## `weather`", WeatherParameters.All);
-        var versions = Golden.Read(Parameters).Split("## `protocols`")[1] + Golden.Read("docs/other-versions.md");
+        var versions = Golden.Read("docs/versions.md") + Golden.Read("docs/earlier-designs.md");
         Assert.All(ProtocolVersion.All, version => Assert.Contains($"`{version.Name}`", versions, StringComparison.Ordinal));
     }
 

@@ -6,7 +6,7 @@ namespace WalSweep.Engine;
 /// </summary>
 internal readonly struct AmendedRules : IRules
 {
-    /// <summary>V2 with one changed rule for each place where it does harm (spec/v2-amended.md).</summary>
+    /// <summary>V2 with one changed rule for each place where it does harm (docs/earlier-designs.md).</summary>
     public static RuleSet List => RuleSet.Of(Behaviour.V2)
         .With(Rule.Retention, Behaviour.V23).With(Rule.Convergence, Behaviour.V23).With(Rule.RebuildGrant, Behaviour.V23)
         .With(Rule.RebuildRetries, Behaviour.V23).With(Rule.Promotion, Behaviour.Established);

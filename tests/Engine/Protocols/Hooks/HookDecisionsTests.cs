@@ -33,7 +33,7 @@ public class HookDecisionsTests
             is 5. Unless a row says otherwise, a node is in sync and took part in epoch 5. It has all entries up to 100 on
             disk with their payloads, and any of them may be committed.
 
-            Two more tables follow: where the [ablations](../../../../docs/other-versions.md) decide otherwise than V2,
+            Two more tables follow: where the [ablations](../../../../docs/versions.md#other-versions) decide otherwise than V2,
             and how a real node would know each value that a hook is shown.
 
             A test writes this page by asking the hooks. After a change of a hook, write it again:

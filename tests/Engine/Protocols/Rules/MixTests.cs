@@ -7,6 +7,7 @@ namespace WalSweep.Tests.Engine.Rules;
 public sealed class MixTests
 {
     private static readonly ProtocolVersion[] _versions = [.. ProtocolVersion.Generations, .. ProtocolVersion.Successors];
+    private static readonly ProtocolVersion[] _earlierDesigns = [ProtocolVersion.V21, ProtocolVersion.V22, ProtocolVersion.V23];
 
     public static TheoryData<ScenarioFamily> Families => [.. Enum.GetValues<ScenarioFamily>()];
 
@@ -109,13 +110,43 @@ public sealed class MixTests
     [Fact]
     public void The_manual_shows_each_rule_under_each_version()
     {
-        static string Versions(Rule rule, string choice) => !Behaviour.Versions.Contains(choice) ? $"`{choice}`"
-            : string.Join(", ", _versions.Where(version => version.Rules!.Value[rule] == choice).Select(version => $"`{version}`"));
+        var main = _versions.Except(_earlierDesigns);
         var rows = from rule in Rule.All
                    from choice in rule.Choices.Index()
+                   where !IsOfEarlierDesign(choice.Item)
                    let isFirstOfAxis = choice.Index == 0 && Rule.All.First(other => other.Axis == rule.Axis) == rule
                    select $"| {(isFirstOfAxis ? $"**{rule.Axis}**" : "")} | {(choice.Index == 0 ? $"`{rule}`" : "")} "
-                       + $"| {Versions(rule, choice.Item.Word)} | {choice.Item.Phrase} |";
+                       + $"| {NamesOf(rule, choice.Item, main)} | {choice.Item.Phrase} |";
         DerivedTable.Check("docs/rules.md", "## The rules", ["| axis | rule | value | what it does |", "|---|---|---|---|", .. rows]);
+    }
+
+    [Fact]
+    public void The_manual_shows_each_rule_in_which_an_earlier_design_differs_from_V2()
+    {
+        var rows = from rule in Rule.All
+                   from choice in rule.Choices.Where(IsOfEarlierDesign)
+                   select $"| `{rule}` | {NamesOf(rule, choice, _versions)} | {choice.Phrase} |";
+        DerivedTable.Check(
+            "docs/earlier-designs.md", "## Their rules in a variant", ["| rule | value | what it does |", "|---|---|---|", .. rows]);
+
+        foreach (var rule in Rule.All)
+        {
+            var listed = rule.Choices.Where(IsOfEarlierDesign).Select(choice => choice.Word).ToList();
+            var unlisted = _earlierDesigns.Select(version => version.Rules!.Value[rule]).Except(listed);
+            Assert.All(unlisted, word => Assert.Equal(ProtocolVersion.V2.Rules!.Value[rule], word));
+        }
+    }
+
+    private static bool IsOfEarlierDesign(Choice choice) => _earlierDesigns.Any(version => version.Name == choice.Word);
+
+    /// <summary>A choice is named after the versions that have it, unless it has a word of its own.</summary>
+    private static string NamesOf(Rule rule, Choice choice, IEnumerable<ProtocolVersion> versions)
+    {
+        if (!Behaviour.Versions.Contains(choice.Word))
+        {
+            return $"`{choice.Word}`";
+        }
+
+        return string.Join(", ", versions.Where(version => version.Rules!.Value[rule] == choice.Word).Select(version => $"`{version}`"));
     }
 }
