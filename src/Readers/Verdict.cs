@@ -34,6 +34,9 @@ internal sealed record Offer(string Meaning, ColumnChoice Choice, Answer Answer,
 /// <summary>What a reading leads to, in words and in numbers. The first number says which answer is the largest.</summary>
 internal sealed record Answer(string Text, params double[] Numbers)
 {
+    /// <summary>Nobody sizes a WAL more exactly than this, so a smaller difference is not worth a question.</summary>
+    private const double _mostFactor = 1.05;
+
     public bool AgreesWith(Answer other) =>
-        Numbers.Zip(other.Numbers).All(pair => Math.Max(pair.First, pair.Second) <= 1.05 * Math.Min(pair.First, pair.Second));
+        Numbers.Zip(other.Numbers).All(pair => Math.Max(pair.First, pair.Second) <= _mostFactor * Math.Min(pair.First, pair.Second));
 }

@@ -17,9 +17,10 @@ internal sealed record DefaultNotice(string Text, string Purpose = "", params st
 /// <summary>Finds by experiment the defaults that decide a comparison, although the user has never seen them.</summary>
 internal sealed class DecidingDefaults(SweepConfig sweep, ComparisonQuestion question, CancellationToken stop)
 {
+    /// <summary>Only large changes are named, so a small sample will do. A size is halved at most so often to make it valid.</summary>
     private const int _mostScenarios = 2_048, _mostHalvings = 12;
 
-    /// <summary>Streaming is tried if at least this share does not recover.</summary>
+    /// <summary>Streaming is tried if at least this share does not recover. Less would not be worth a note.</summary>
     private const double _leastStrandedShare = 0.01;
 
     private static readonly Measure[] _shares = [Measure.Rebuilt, Measure.NotRecovered];

@@ -7,7 +7,7 @@ namespace WalSweep.Questions.Goals;
 /// <summary>Which values of one key meet all the goals?</summary>
 internal sealed record GoalQuestion : ComparisonQuestion
 {
-    /// <summary>No verdict rests on fewer, whatever the config's count.</summary>
+    /// <summary>No verdict rests on fewer, whatever the config's count. They give any share to within about two points.</summary>
     public const int LeastScenarios = 2_048;
 
     /// <summary>With this many expected cases, a share is known to a fifth. With the least, a sample that has none confirms it.</summary>

@@ -8,6 +8,7 @@ namespace WalSweep.Analysis.Counting;
 /// </summary>
 internal sealed class PanelMaps(OutcomeLayers layers) : CountGroup, IBatchCounts
 {
+    /// <summary>More would be too narrow side by side. Saved counts depend on this number.</summary>
     private const int _mostPanels = 4;
 
     internal OutcomeLayers Layers => layers;

@@ -111,6 +111,8 @@ internal sealed record Outlines(List<Outline> Regions, List<Edge> Edges, int Cel
     private sealed class Tracer(int cells, Func<double, double, int> kindAt, byte[] marks)
     {
         private const int _outside = -1;
+
+        /// <summary>The first search follows lines this many cells apart, to save trials. It can miss a region between two.</summary>
         private const int _coarseStep = 32, _leastCoarseLines = 16;
 
         /// <summary>Thin bands usually end at the border, so it is searched more closely.</summary>

@@ -12,7 +12,9 @@ internal static class Margins
     /// <summary>The least gap between two shares that a reader sees in whole percentages.</summary>
     internal const double Point = 0.01;
 
+    /// <summary>A time or an amount within a tenth of another would not change which design people choose.</summary>
     private const double _times = 1.1;
+
     private const double _plusS = 2;
     private const double _timesOfPeak = 1.25, _timesOfTail = 1.5, _timesMuch = 2, _muchS = 60;
 

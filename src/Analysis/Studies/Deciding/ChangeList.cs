@@ -7,7 +7,9 @@ namespace WalSweep.Analysis.Studies;
 /// <summary>The changes to a config that a report tries for one version. No two change the same setting.</summary>
 internal sealed class ChangeList
 {
+    /// <summary>One step each, large enough to show an effect. A rate only doubles, because it takes new hardware.</summary>
     private const double _timesRate = 2, _timesTimeout = 10, _partOfLatency = 0.1;
+
     private const int _replicasForQuorum = 2;
 
     /// <summary>Clients give up after about this long, so a primary gains nothing by waiting longer.</summary>

@@ -4,7 +4,7 @@ using static WalSweep.Analysis.Trials.Margins;
 
 namespace WalSweep.Analysis.Studies;
 
-/// <summary>When one row of the answer's table is clearly better or worse than another on the same scenarios (docs/report.md).</summary>
+/// <summary>When one row of the answer's table is clearly better or worse than another on the same scenarios.</summary>
 internal static class RowRules
 {
     /// <summary>Far below one scenario's share. It only keeps rounding from deciding a gap of exactly a point.</summary>
@@ -12,6 +12,9 @@ internal static class RowRules
 
     /// <summary>A rarer harm is in the table, but would distract from the answer in a sentence.</summary>
     private const double _leastNotableShare = 0.01;
+
+    /// <summary>A smaller value may give up this much of a gain, because the table rounds it away.</summary>
+    private const double _negligibleGain = Point / 2;
 
     /// <summary>The worst first.</summary>
     public static Measure[] Harms { get; } = [Measure.Lost, Measure.NotRecovered, Measure.WriteStall, Measure.NoRebuild];
@@ -95,7 +98,7 @@ internal static class RowRules
     /// <summary>Whether it comes within half a point of the best row, and loses no more writes.</summary>
     public static bool IsNearlyAsGood(ExperimentResult row, ExperimentResult best)
     {
-        bool IsNear(Measure harm) => Gain(best, row, harm) <= (harm == Measure.Lost ? 0 : Point / 2);
+        bool IsNear(Measure harm) => Gain(best, row, harm) <= (harm == Measure.Lost ? 0 : _negligibleGain);
         return Harms.All(IsNear) && !IsWorse(row, best, Time);
     }
 

@@ -25,7 +25,7 @@ internal sealed record RowChoice(ScenarioSet Sample, ProtocolVersion Version, in
 [JsonSerializable(typeof(List<List<Change>>))]
 internal sealed partial class DecidingFormats : JsonSerializerContext;
 
-/// <summary>Picks the changes that a version's rows show (docs/report.md).</summary>
+/// <summary>Picks the changes that a version's rows show.</summary>
 internal sealed class RowSearch(ChangeList list, SearchTrials trials, Lab lab)
 {
     /// <summary>The smallest retention to try. Less would turn the shortest disconnects into rebuilds.</summary>

@@ -87,6 +87,7 @@ internal enum Impact
 /// <summary>The mean of a cost where it ends, and the share of the scenarios in which it does not.</summary>
 internal sealed record MeanCost(double Mean, double EndlessShare)
 {
+    /// <summary>From this share on, a mean of the others would hide the worst cost. Below it, they still tell the usual one.</summary>
     private const double _leastEndlessShare = 0.01;
 
     internal bool IsEndless => EndlessShare >= _leastEndlessShare;
@@ -99,7 +100,7 @@ internal sealed record MeanCost(double Mean, double EndlessShare)
 /// <summary>One cost with a limit and without it, on the same scenarios.</summary>
 internal sealed record PairedCost(Measure Measure, MeanCost With, MeanCost Without, Impact Impact)
 {
-    /// <summary>A mean is steady unless that of one half of the sample exceeds the other's by this factor.</summary>
+    /// <summary>If one half of the sample has a mean this many times the other's, another seed would give another number.</summary>
     private const double _mostFactor = 1.25;
 
     /// <summary>Whether a few scenarios decide the larger mean.</summary>

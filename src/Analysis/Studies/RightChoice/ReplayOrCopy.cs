@@ -5,6 +5,7 @@ namespace WalSweep.Analysis.Studies;
 /// <summary>Forces a design to replay or to copy, to tell whether it takes the faster way.</summary>
 internal static class ReplayOrCopy
 {
+    /// <summary>As much of the device as V1.5 can keep, with some room left so that its writes go on.</summary>
     private const double _nearlyFull = 63.0 / 64;
 
     /// <summary>Both ways run without limits. A replay still ends, and loses, on a full device or without progress.</summary>

@@ -9,10 +9,10 @@ internal sealed record HeadlinePair(ProtocolVersion Subject, ProtocolVersion Riv
     /// <summary>The two versions between which the report shows the steps.</summary>
     internal ProtocolVersion[] Stepped { get; private init; } = [Subject, Rival];
 
-    /// <summary>V1.5 patched is shown if it makes up this share of a difference.</summary>
+    /// <summary>If V1.5 patched makes up this share of a difference, leaving it out would give V2 too much credit.</summary>
     private const double _leastPatchedShare = 0.5;
 
-    /// <summary>Below this share, the headline leaves out a harm of the subject if the rival clearly has more of it.</summary>
+    /// <summary>Below this share, a harm of which the rival clearly has more is a minor gain, and would crowd the headline.</summary>
     private const double _leastMajorShare = 0.1;
 
     /// <summary>Compares the best V2 with the best V1.5 if the verdict has both, and otherwise its choice with the rivals.</summary>

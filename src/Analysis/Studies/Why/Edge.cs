@@ -6,10 +6,10 @@ namespace WalSweep.Analysis.Why;
 /// <param name="IsLower">Whether the inner side is over the threshold, rather than up to it.</param>
 internal sealed record Edge(double[] Values, double Threshold, bool IsLower)
 {
-    /// <summary>A value is near the threshold if it is within this factor of it.</summary>
+    /// <summary>Readers take a threshold to be about this exact, so only values within this factor of it can show a blur.</summary>
     private const double _nearFactor = 1.25;
 
-    /// <summary>A sharp edge is wrong about at most this share of the near scenarios on either side.</summary>
+    /// <summary>A sharp edge is wrong about at most this share of the near scenarios on either side. Chance gives a half.</summary>
     private const double _mostWrongShare = 0.25;
 
     /// <summary>Whether the cases begin right at each edge, among the scenarios that are inside all the other edges.</summary>

@@ -10,7 +10,7 @@ namespace WalSweep.Analysis.Why;
 /// </summary>
 internal sealed class HarmBoundary
 {
-    /// <summary>A finding must explain nine cases in ten.</summary>
+    /// <summary>The answer has one sentence for the cause, which would mislead if it left out more of the cases.</summary>
     private const double _leastCoverage = 0.9;
 
     /// <summary>Below this, the harm is not the rule beyond the boundary.</summary>
