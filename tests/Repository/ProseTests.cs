@@ -18,6 +18,17 @@ public sealed partial class ProseTests
     [MemberData(nameof(Pages))]
     public void No_page_contains_a_date(string page) => Assert.DoesNotMatch(Date(), TableOrCode().Replace(Golden.Read(page), ""));
 
+    [Fact]
+    public void A_newcomer_does_not_meet_the_earlier_designs()
+    {
+        var firstPages = Directory.GetFiles(Golden.PathOf("docs/guide"), "*.md")
+            .Concat(((string[])["README.md", "src/Analysis/README.md"]).Select(Golden.PathOf));
+        Assert.All(firstPages, page => Assert.DoesNotMatch(EarlierDesign(), File.ReadAllText(page)));
+    }
+
+    [GeneratedRegex(@"(?i)\bv2[._][123]\b|\bv2.amended")]
+    private static partial Regex EarlierDesign();
+
     [GeneratedRegex(@"(?ms)```.*?```|^(\||    )[^\n]*")]
     private static partial Regex TableOrCode();
 
