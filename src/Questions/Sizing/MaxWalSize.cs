@@ -7,6 +7,13 @@ internal sealed class MaxWalSize(ClusterNumbers cluster)
 {
     private const double _gibibyte = 1 << 30;
 
+    /// <summary>
+    /// Checkpoints this far apart show that max_wal_size was raised. PostgreSQL starts a checkpoint after
+    /// max_wal_size / (1 + checkpoint_completion_target) of WAL. With the defaults that is 528 MiB, or 672 MiB in versions 11 to 13.
+    /// The rest is a margin for a checkpoint that starts late.
+    /// </summary>
+    private const double _leastRaisedDistanceBytes = 0.75 * _gibibyte;
+
     /// <summary>0 for other systems.</summary>
     public double Bytes { get; } = cluster.System?.Store == LogStore.Segments ? cluster.MaxWalBytes ?? Guess(cluster.History) : 0;
 
@@ -34,7 +41,6 @@ internal sealed class MaxWalSize(ClusterNumbers cluster)
             (mostBytes, timeS) = (Math.Max(mostBytes, history.BytesIn(timeS, lengthS)), timeS + lengthS);
         }
 
-        // With the default, an interval has a little over half of it.
-        return mostBytes < 0.75 * _gibibyte ? _gibibyte : Math.Ceiling(2 * mostBytes / _gibibyte) * _gibibyte;
+        return mostBytes < _leastRaisedDistanceBytes ? _gibibyte : Math.Ceiling(2 * mostBytes / _gibibyte) * _gibibyte;
     }
 }

@@ -85,13 +85,20 @@ public sealed class SimulatedAdviceTests
     [Fact]
     public void A_log_of_checkpoints_raises_the_guess_of_max_wal_size()
     {
-        using var folder = new TemporaryFolder();
-        File.WriteAllLines(folder["server.log"], Enumerable.Range(2, 8).Select(index =>
-            $"2026-05-04 02:{5 * index}:00.000 UTC [7] LOG:  checkpoint complete: wrote 40 buffers (0.2%); write=9.1 s, sync=0.1 s, "
-            + $"total=10.000 s; sync files=3; distance={(index == 5 ? 10 : 6)}400000 kB, estimate=7 kB"));
+        var answer = AnswerToCheckpoints(usualKiB: 6_400_000, largestKiB: 10_400_000);
 
-        MessageAssert.Names(Answer(_slots, "--writes", folder["server.log"]), "= 61440MB", "max_wal_size of 20GB (a guess from");
+        MessageAssert.Names(answer, "= 61440MB", "max_wal_size of 20GB (a guess from");
     }
+
+    /// <summary>With the default of 1GB, a busy PostgreSQL starts a checkpoint every 528 MiB, or 672 MiB in versions 11 to 13.</summary>
+    [Theory]
+    [InlineData(100, "1GB (the default")]
+    [InlineData(528, "1GB (the default")]
+    [InlineData(672, "1GB (the default")]
+    [InlineData(767, "1GB (the default")]
+    [InlineData(769, "2GB (a guess from")]
+    public void Checkpoints_that_the_default_max_wal_size_explains_do_not_raise_it(int distanceMiB, string expected) =>
+        MessageAssert.Names(AnswerToCheckpoints(usualKiB: 50_000, largestKiB: 1024 * distanceMiB), $"max_wal_size of {expected}");
 
     [Theory]
     [InlineData("--system galera --outage 1s --max-wal-size 4GB", "is for --system postgres")]
@@ -109,5 +116,14 @@ public sealed class SimulatedAdviceTests
 
         Assert.True(wrong.Count == 0, $"{wrong.Count} answers are wrong:\n{string.Join('\n', wrong)}");
         Assert.Empty(clusters[0].Patterns.Except(clusters.SelectMany(cluster => cluster.Matched)));
+    }
+
+    private static string AnswerToCheckpoints(int usualKiB, int largestKiB)
+    {
+        using var folder = new TemporaryFolder();
+        File.WriteAllLines(folder["server.log"], Enumerable.Range(2, 8).Select(index =>
+            $"2026-05-04 02:{5 * index}:00.000 UTC [7] LOG:  checkpoint complete: wrote 40 buffers (0.2%); write=9.1 s, sync=0.1 s, "
+            + $"total=10.000 s; sync files=3; distance={(index == 5 ? largestKiB : usualKiB)} kB, estimate=7 kB"));
+        return Answer(_slots, "--writes", folder["server.log"]);
     }
 }
