@@ -15,7 +15,7 @@ internal sealed record FleetYear(List<FleetPart> Parts)
 {
     /// <summary>
     /// A sum is precise if its interval ends within this share above it. Intervals are computed as for random scenarios. With even
-    /// sampling, such a sum is good to about a tenth.
+    /// sampling, such a sum is usually good to about a tenth.
     /// </summary>
     private const double _mostError = 0.25;
 

@@ -55,6 +55,18 @@ public sealed class SobolSequenceTests
         }
     }
 
+    /// <summary>This is why an interval can be too narrow (docs/statistics.md). Random points would give 32, give or take 5.5.</summary>
+    [Fact]
+    public void A_small_sample_is_uneven_in_some_combinations_of_four_dimensions()
+    {
+        int[] dimensions = [0, 3, 6, 9];
+        var points = Points(seed: 7, Enumerable.Range(0, 512).Select(scenario => (long)scenario));
+
+        var inLowerHalves = points.Count(point => Array.TrueForAll(dimensions, dimension => point[dimension] < 0.5));
+
+        Assert.True(inLowerHalves is 0 or 64, $"{inLowerHalves} points are in all four lower halves");
+    }
+
     /// <summary>Of 2,000 independent pairs, the correlation has a standard error of 0.022.</summary>
     [Fact]
     public void One_scenario_is_a_fair_draw_over_seeds_and_over_runs()

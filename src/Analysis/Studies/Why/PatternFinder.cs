@@ -34,7 +34,7 @@ internal sealed class PatternFinder
     /// <summary>Ranks <paramref name="values"/>, which are indexed by feature and scenario.</summary>
     public PatternFinder(IReadOnlyList<Feature> features, double[][] values, bool[] isCase, ParallelOptions options)
     {
-        // Even sampling puts the second half in the gaps of the first. That only makes the test harder for an overfitted pattern.
+        // Even sampling puts the second half in the gaps of the first. That usually makes the test harder for an overfitted pattern.
         var half = isCase.Length / 2;
         (_training, _test, _features) = (Sample.Of(isCase, 0, half), Sample.Of(isCase, half, half), new RankedFeature[features.Count]);
         int[] sources = [.. _training.Cases.Take(_thresholdSources), .. _training.Others.Take(_thresholdSources)];
