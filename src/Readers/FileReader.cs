@@ -12,8 +12,14 @@ internal static class FileReader
 
     /// <summary>Reads outages, or other measured values.</summary>
     public static Verdict<ObservedValues> ReadValues(
-        string path, ColumnChoice choice, LogRequest request, Func<ObservedValues, Answer?> answerOf) =>
-        new Readings<ObservedValues>(path, new LogReader(path, request).Read, answerOf).Decide(choice);
+        string path, ColumnChoice choice, LogRequest request, Func<ObservedValues, Answer?> answerOf)
+    {
+        var readings = new Readings<ObservedValues>(path, new LogReader(path, request).Read, answerOf)
+        {
+            ExtremesOf = (log, leeway) => [log.Shifted(leeway.Places, -leeway.Most), log.Shifted(leeway.Places, leeway.Most)],
+        };
+        return readings.Decide(choice);
+    }
 
     public static Verdict<WriteHistory> ReadWrites(string path, ColumnChoice choice, Func<WriteHistory, Answer?> answerOf) =>
         new Readings<WriteHistory>(path, new WriteHistoryReader(path).Read, answerOf).Decide(choice);

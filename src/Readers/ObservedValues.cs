@@ -61,6 +61,18 @@ internal sealed record ObservedValues(
 
     /// <summary>Where the value at an index comes from, such as "line 7" or "lines 7 to 9"; null if unknown.</summary>
     public Func<int, string?> LinesOf { get; init; } = _ => null;
+
+    /// <summary>A copy in which an amount is added to the values at some places. None falls below 0.</summary>
+    public ObservedValues Shifted(IReadOnlyList<int> places, double amount)
+    {
+        List<double> shifted = [.. Values];
+        foreach (var place in places)
+        {
+            shifted[place] = Math.Max(0, shifted[place] + amount);
+        }
+
+        return this with { Values = shifted };
+    }
 }
 
 /// <summary>One value of a log in base units, and where it comes from: its cell in quotes, or its rows.</summary>

@@ -95,10 +95,16 @@ internal readonly record struct Period(double LengthS, int Order)
     /// <summary>The doubt if the clocks of some zone changed during an outage.</summary>
     public static Doubt[] ClockChanges(List<Period> outages)
     {
-        var changes = outages.Where(outage => outage.Host >= 0)
-            .Select(outage => (Line: outage.Lines.First, Zone: LocalTimes.Changing(outage.StartTicks, outage.EndTicks)))
-            .Where(change => change.Zone is not null).DistinctBy(change => change.Zone).ToList();
-        return changes.Count == 0 ? [] : [LocalTimes.AskForChange(changes[0].Line, changes.Select(change => change.Zone!))];
+        var changes = outages.Index().Where(one => one.Item.Host >= 0)
+            .Select(one => (Place: one.Index, Zone: LocalTimes.Changing(one.Item.StartTicks, one.Item.EndTicks)))
+            .Where(change => change.Zone is not null).ToList();
+        if (changes.Count == 0)
+        {
+            return [];
+        }
+
+        var doubt = LocalTimes.AskForChange(outages[changes[0].Place].Lines.First, changes.Select(change => change.Zone!).Distinct());
+        return [doubt with { Leeway = new(changes.ConvertAll(change => change.Place), TimeSpan.SecondsPerHour) }];
     }
 
     private bool Reaches(Period next) => next.StartTicks - EndTicks

@@ -26,6 +26,9 @@ internal sealed record Alternative(string Meaning, Func<ColumnChoice, ColumnChoi
     public Alternative And(Alternative next) => new($"{Meaning}, {next.Meaning}", choice => next.Apply(Apply(choice)));
 }
 
+/// <summary>The places of some values of a log, and the most by which each may be too large or too small.</summary>
+internal sealed record Leeway(IReadOnlyList<int> Places, double Most);
+
 /// <summary>Why a reader cannot go on. Where evidence is missing, it returns the alternatives.</summary>
 /// <param name="Problem">What is in doubt.</param>
 /// <param name="Alternatives">In the order of their offers. Each must settle the doubt. Without any, the reading is refused.</param>
@@ -39,6 +42,9 @@ internal sealed record Doubt(LogProblem Problem, IReadOnlyList<Alternative> Alte
 
     /// <summary>Whether the data show that this reading is wrong. Any other refusal may be a typo under the right reading.</summary>
     public bool RulesOut { get; private init; }
+
+    /// <summary>All that the alternatives can change, if that is known without reading the file again.</summary>
+    public Leeway? Leeway { get; init; }
 
     /// <summary>The user is asked only if the answers of the alternatives differ.</summary>
     public static Doubt Ask(int lineNumber, string message, IEnumerable<Alternative> alternatives) =>

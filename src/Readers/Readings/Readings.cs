@@ -24,6 +24,9 @@ internal sealed class Readings<T>(string path, Func<ColumnChoice, OrDoubt<T>> re
     private readonly List<(string Turns, Offer Offer)> _offers = [];
     private (Route Route, Attempt Attempt)? _largest;
 
+    /// <summary>The two readings between which all others within a leeway lie.</summary>
+    public Func<T, Leeway, T[]>? ExtremesOf { get; init; }
+
     public Verdict<T> Decide(ColumnChoice choice)
     {
         var isComplete = Search(new(choice, Meaning: "", Turns: ""));
@@ -191,11 +194,17 @@ internal sealed class Readings<T>(string path, Func<ColumnChoice, OrDoubt<T>> re
         if (result.TryGet(out var value, out var doubt))
         {
             var answer = needsAnswer || value.Doubts.Count > 0 ? answerOf(value) : null;
-            return new() { Value = value, Answer = answer, Doubts = value.Doubts, Source = value.Source };
+            List<Doubt> doubts = [.. value.Doubts.Where(one => answer is null || !IsHarmless(one, value, answer))];
+            return new() { Value = value, Answer = answer, Doubts = doubts, Source = value.Source };
         }
 
         return doubt is { Alternatives: [], RulesOut: false } ? new() { Refusal = new([doubt.Problem]) } : new() { Doubt = doubt };
     }
+
+    /// <summary>If even its extremes keep the answer, a doubt needs no pass over the file for each alternative.</summary>
+    private bool IsHarmless(Doubt doubt, T value, Answer answer) =>
+        doubt.Leeway is { } leeway && ExtremesOf is not null
+        && Array.TrueForAll(ExtremesOf(value, leeway), extreme => answerOf(extreme)?.AgreesWith(answer) == true);
 
     /// <summary>The alternatives that were taken so far. Each character of <paramref name="Turns"/> is the index of one.</summary>
     private sealed record Route(ColumnChoice Choice, string Meaning, string Turns)
