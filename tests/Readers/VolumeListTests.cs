@@ -25,6 +25,9 @@ public sealed partial class VolumeListTests : IDisposable
     [InlineData("size,actual size\n99GiB,100GiB\n", "1 volume, 100 GiB", "Sizes are from \"actual size\"")]
     [InlineData("name,size,write_rate\n,GiB,MiB/s\na,100,5\nb,200,3\n", "2 volumes, 300 GiB and 8 MiB/s", "size (GiB)")]
     [InlineData("name,size,writes_per_s\ntext,[GiB],1/s\na,100,256\nb,200,512\n", "300 GiB and 3 MiB/s", "Used all 2 rows")]
+    [InlineData("name,size_gib,write_rate\n,-,\na,100,256/s\nb,200,512/s\n", "300 GiB and 3 MiB/s", "Used all 2 rows")]
+    [InlineData("name,size_gib\n[-],[-]\na,100\nb,200\n", "2 volumes, 300 GiB", "Used all 2 rows")]
+    [InlineData("name,store\na,1.5tb\nb,511gb\nc,1023mb\nd,1023kb\ne,1024b\n", "5 volumes, 2 TiB", "Sizes are from \"store\"")]
     public void A_clear_list_is_read_and_the_note_says_how(string text, string sum, string note)
     {
         var (exitCode, errors) = Run(text);
@@ -79,6 +82,25 @@ public sealed partial class VolumeListTests : IDisposable
     [InlineData("write_rate_unit", "expected a unit such as /s")]
     public void A_wrong_value_of_a_key_is_named(string key, string expected) => Assert.Contains(
         expected, Run("size\n1GB\n", $$"""server.volumes={"file": "v.csv", "{{key}}": "x"}""").Errors, StringComparison.Ordinal);
+
+    /// <summary>Each node has a copy of each shard, so a server has only one of the two rows.</summary>
+    [Theory]
+    [InlineData("95gb", "5120mb")]
+    [InlineData("102005473280", "5368709120")]
+    public void Elasticsearch_lists_shards_with_their_nodes(string large, string small)
+    {
+        var (exitCode, errors) = Run($"""
+            index shard prirep state         docs        store ip        node
+            mail      0 p      STARTED    7300211 {large,12} 192.0.2.7 es-1
+            mail      0 r      STARTED    7300211 {large,12} 192.0.2.8 es-2
+            tags      0 p      STARTED      90412 {small,12} 192.0.2.8 es-2
+            tags      0 r      STARTED      90412 {small,12} 192.0.2.7 es-1
+            tags      0 r      UNASSIGNED
+            """);
+        Assert.True(exitCode == ExitCode.Done, errors);
+        Assert.Contains("2 volumes, 100 GiB", errors, StringComparison.Ordinal);
+        Assert.DoesNotContain("docs", errors, StringComparison.Ordinal);
+    }
 
     [GeneratedRegex(@"(?m) server \S+ --count 1 --set '(server\.volumes=.*)'$")]
     private static partial Regex Offered();

@@ -45,7 +45,10 @@ internal sealed record TableHead(string[] Header, int HeaderLine, int DataLine, 
         var given = head.Header.Zip(units).Index().Where(column => UnitOf(column.Item.Second) is not null).ToDictionary();
         var agree = given.Values.All(column => UnitOf(column.First)?.Equals(UnitOf(column.Second)) != false);
         var names = head.Header.Select((name, column) => UnitOf(name) is null ? name + given.GetValueOrDefault(column).Second : name);
-        return given.Count > 0 && agree
+
+        // A dash stands for a column without a unit, and may be all that the line has.
+        var hasOnlyDashes = below.Length > 1 && below.All(cell => cell.Trim('(', ')', '[', ']') is "" or "-" or "–" or "—");
+        return hasOnlyDashes || (given.Count > 0 && agree)
             ? head with { Header = [.. names], DataLine = head.DataLine + 1, Rows = [.. head.Rows.Skip(1)] }
             : head;
     }

@@ -11,7 +11,7 @@ internal sealed partial class VolumeCells(LogTable table, VolumeRequest request,
     public static bool IsSize(string cell)
     {
         var unit = Amount().Match(cell).Groups["unit"].Value;
-        return unit is "K" or "M" or "G" or "T" or "k" or "g" or "t" || ByteUnit.Parse(unit) is { PerS: null };
+        return unit is "K" or "M" or "G" or "T" or "k" or "g" or "t" || NamedUnit(unit) is { PerS: null };
     }
 
     public OrDoubt<List<double>> Sizes(int column) => Read(column, "a size such as 133GB", SizeOf, unit => unit.PerS is null);
@@ -32,6 +32,14 @@ internal sealed partial class VolumeCells(LogTable table, VolumeRequest request,
         { } size => size.SizeName,
         null => unit,
     };
+
+    /// <summary>Elasticsearch writes sizes in lower case, from b to pb, and means powers of two.</summary>
+    private static ByteUnit? NamedUnit(string unit) => ByteUnit.Parse(unit switch
+    {
+        "b" => "B",
+        "kb" or "mb" or "gb" or "tb" or "pb" => $"{unit[0]}iB",
+        _ => unit,
+    });
 
     private OrDoubt<List<double>> Read(int column, string expected, Conversion convert, Func<ByteUnit, bool> isOfKind)
     {
@@ -85,7 +93,7 @@ internal sealed partial class VolumeCells(LogTable table, VolumeRequest request,
             "" => given is null ? named : ByteUnit.Parse(given),
             "k" or "m" or "g" or "t" => ByteUnit.Parse($"{suffix}iB"),
             "K" or "M" or "G" or "T" => ByteUnit.Parse(given!.Contains('i') ? $"{suffix}iB" : $"{suffix}B"),
-            _ => ByteUnit.Parse(suffix),
+            _ => NamedUnit(suffix),
         };
         return unit is { PerS: null } size ? Math.Ceiling(number * size.Bytes) : default(double?);
     }

@@ -8,7 +8,7 @@ internal sealed record VolumeColumns(int Size, int? Rate)
 
     private static readonly string[] _notSizeWords =
         ["avail", "available", "free", "id", "nr", "number", "minor", "port", "count", "replicas", "age", "pid", "vmid", "cpu", "cpus",
-         "uptime", "ram", "vram", "rss", "swap", "read", "reads", .. _writeWords, .. _rateWords];
+         "docs", "shard", "ip", "uptime", "ram", "vram", "rss", "swap", "read", "reads", .. _writeWords, .. _rateWords];
 
     private static readonly string[] _notRateWords =
         ["r", "rk", "rd", "read", "reads", "cpu", "processor", "mem", "memory",

@@ -6,6 +6,9 @@ internal sealed record VolumeRow(int Line, string[] Cells, string? Filter);
 /// <summary>Reads a table with a row for each volume of a server.</summary>
 internal sealed class VolumeList(LogTable table, VolumeRequest request, VolumeColumns columns, RowSelection selection)
 {
+    /// <summary>The states of a claim that Kubernetes has not bound yet, and of a shard that Elasticsearch has not placed.</summary>
+    private static readonly string[] _withoutVolume = ["pending", "unassigned"];
+
     private readonly RowRemarks _remarks = new(table);
     private readonly List<Doubt> _doubts = [];
     private readonly HashSet<string> _seen = [];
@@ -39,8 +42,8 @@ internal sealed class VolumeList(LogTable table, VolumeRequest request, VolumeCo
             }
             else if (CellText.IsMissing(row.Cells[columns.Size]) && CellText.IsMissing(row.Cells[columns.Rate ?? columns.Size]))
             {
-                // A claim that Kubernetes has not bound yet has no volume. Any other row without a size may be damaged.
-                var isHarmless = row.Filter is not null || row.Cells.Contains("pending", StringComparer.OrdinalIgnoreCase);
+                // Any other row without a size may be damaged.
+                var isHarmless = row.Filter is not null || row.Cells.Intersect(_withoutVolume, StringComparer.OrdinalIgnoreCase).Any();
                 _remarks.LeaveOutIncomplete(read, "it has no size", isHarmless);
             }
             else if (row.Filter is not null && _rows.Count >= mostRows)
@@ -103,7 +106,7 @@ internal sealed class VolumeList(LogTable table, VolumeRequest request, VolumeCo
         int FirstNamed(params string[] names) => names.SelectMany(wanted => table.Columns.Where(column =>
             table.WordsOf(column) is [var word, .. var rest] && word == wanted && rest is [] or ["name" or "id"])).FirstOrDefault(-1);
         var host = FirstNamed("host", "hostname", "node", "server", "osd", "replica");
-        var name = FirstNamed("volume", "resource", "image", "pvc", "disk", "lv", "name");
+        var name = FirstNamed("volume", "resource", "image", "pvc", "disk", "lv", "index", "name");
         var taken = _rows.FindAll(row => row.Filter is null);
         if (host < 0 || name < 0 || table.Choice.Repeats is not null || selection.Columns.Contains(host)
             || !taken.GroupBy(row => row.Cells[name]).Any(same => same.DistinctBy(row => row.Cells[host]).Skip(1).Any()))
