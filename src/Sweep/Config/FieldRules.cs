@@ -97,6 +97,10 @@ internal static class FieldRules
         return given?.Text;
     }
 
+    /// <summary>Reads a number with or without quotes, such as 2.5, "2.5" or "10k".</summary>
+    public static bool TryCount(this LocatedValue given, out double number) =>
+        given.Kind == JsonKind.Text ? Units.TryParse(given.Text, UnitKind.Count, out number) : given.TryNumber(out number);
+
     /// <summary>Returns <paramref name="missing"/> if the value is absent or invalid.</summary>
     public static long ReadWhole(this ErrorList errors, LocatedValue? given, long min, long max, long missing)
     {
@@ -105,9 +109,7 @@ internal static class FieldRules
             return missing;
         }
 
-        var isNumber =
-            given.Kind == JsonKind.Text ? Units.TryParse(given.Text, UnitKind.Count, out var number) : given.TryNumber(out number);
-        if (isNumber && number >= min && number <= max && number == Math.Floor(number))
+        if (given.TryCount(out var number) && number >= min && number <= max && number == Math.Floor(number))
         {
             return (long)number;
         }

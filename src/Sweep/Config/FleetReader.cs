@@ -220,7 +220,7 @@ internal sealed class FleetReader(string path, IReadOnlyList<ConfigChange> chang
     {
         var perYear = 0.0;
         var given = incident.Value.Find(FleetSpec.PerYearKey);
-        if (given is not null && !(given.TryNumber(out perYear) && perYear is >= FleetSpec.LeastPerYear and <= FleetSpec.MostPerYear))
+        if (given is not null && !(given.TryCount(out perYear) && perYear is >= FleetSpec.LeastPerYear and <= FleetSpec.MostPerYear))
         {
             var range = FormattableString.Invariant($"{FleetSpec.LeastPerYear:0.######} to {FleetSpec.MostPerYear:#,0}");
             _errors.AddExpected(given, $"a number from {range}", $"; to leave an incident out, use {FleetSpec.OnlyOption}");

@@ -79,6 +79,13 @@ public sealed class FleetVerbTests : IDisposable
         Assert.Equal(errors.Split('\n').Distinct(), errors.Split('\n'));
     }
 
+    [Fact]
+    public void A_number_of_incidents_can_be_in_quotes()
+    {
+        var fleet = FleetRun.Read(_config.Replace("\"per_year\": 2", "\"per_year\": \"2.5\"", StringComparison.Ordinal));
+        Assert.Equal(2.5, Assert.Single(fleet.Incidents).PerYear);
+    }
+
     [Theory]
     [InlineData("no class, incident or role is called \"dp\"; did you mean \"db\"?", "--only", "dp")]
     [InlineData("no class or incident is called \"dp\"; did you mean \"db\"?", "--set", "dp.volumes=1")]

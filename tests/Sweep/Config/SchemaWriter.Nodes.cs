@@ -27,7 +27,7 @@ internal static partial class SchemaWriter
             [FleetSpec.PerYearKey] = new JsonObject
             {
                 ["description"] = "How often each node has it in a year.",
-                ["type"] = "number",
+                ["type"] = new JsonArray("number", "string"),
                 ["minimum"] = FleetSpec.LeastPerYear,
                 ["maximum"] = FleetSpec.MostPerYear,
             },
