@@ -31,6 +31,20 @@ public sealed class ProcessTests
         Assert.Equal(ExitCode.Incomplete, Walsweep.Run("status", folder["out"]).ExitCode);
     }
 
+    /// <summary>Once it has printed the year, it draws its slides and writes its page.</summary>
+    [SignalTheory]
+    [InlineData("TERM")]
+    [Heavy]
+    public void A_signal_after_its_simulation_still_interrupts_a_fleet(string signal)
+    {
+        using var folder = new TemporaryFolder();
+        using var fleet = Walsweep.Start("fleet", ShippedConfigs.Fleet, "--only", "deploy", "--out", folder["out"]);
+        fleet.WaitUntil(() => fleet.Output.Length > 0);
+        fleet.Signal(signal);
+        Assert.Equal(ExitCode.Interrupted, fleet.WaitForExit());
+        Assert.Empty(Directory.GetFiles(folder["out"], "*.tmp", SearchOption.AllDirectories));
+    }
+
     /// <summary>The process blocks on a full pipe, so it cannot act on the first signal. The second one ends it.</summary>
     [SignalTheory]
     [InlineData("INT", 128 + 2)]

@@ -41,7 +41,7 @@ internal sealed class FleetVerb() : Verb(FleetSpec.Key, $"walsweep fleet {Shippe
         var command = new Command(Name, "Adds up a year of a whole fleet on its nodes: rolling deploys, rebuilds, stalls, WAL and losses.");
         config.AddTo(command);
         Array.ForEach<Option>([compare.Goals, only, table, folder, open, threads], command.Add);
-        command.SetAction(call =>
+        command.SetAction(call => Interruption.Run(stop =>
         {
             var names = call.GetValue(only)?.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries) ?? [];
             var fleet = FleetReader.Load(config.PathIn(call), config.ChangesIn(call)).Only(names);
@@ -51,7 +51,8 @@ internal sealed class FleetVerb() : Verb(FleetSpec.Key, $"walsweep fleet {Shippe
             streams.Warn(fleet.Warnings);
 
             var threadCount = SweepArguments.OrAllProcessors(call.GetValue(threads));
-            var study = Run(fleet, sweep => compare.QuestionIn(call, sweep), threadCount, streams);
+            var study = Run(fleet, sweep => compare.QuestionIn(call, sweep), threadCount, streams, stop);
+            stop.ThrowIfCancellationRequested();
             Give(study, streams);
             streams.Give(WholeYearCommand(study, config.WordIn(call), config.ChangesIn(call)));
             Write(study, root, call.GetValue(table), streams);
@@ -61,7 +62,7 @@ internal sealed class FleetVerb() : Verb(FleetSpec.Key, $"walsweep fleet {Shippe
             }
 
             return study.IsMet ? ExitCode.Done : ExitCode.Unequal;
-        });
+        }));
         return command;
     }
 
@@ -74,10 +75,11 @@ internal sealed class FleetVerb() : Verb(FleetSpec.Key, $"walsweep fleet {Shippe
         _ => null,
     };
 
-    private static FleetStudy Run(FleetSpec fleet, Func<SweepConfig, ComparisonQuestion?> questionOf, int threads, Streams streams)
+    private static FleetStudy Run(
+        FleetSpec fleet, Func<SweepConfig, ComparisonQuestion?> questionOf, int threads, Streams streams, CancellationToken stop)
     {
         using var progress = ProgressDisplay.SayWhileWaiting(streams, () => ["the fleet's experiments"]);
-        return Interruption.Run(stop => InParallel.Within(threads, () => FleetStudy.Run(fleet, questionOf, new Lab(stop))));
+        return InParallel.Within(threads, () => FleetStudy.Run(fleet, questionOf, new Lab(stop)));
     }
 
     private static void Give(FleetStudy study, Streams streams)

@@ -40,19 +40,21 @@ internal sealed class RulesVerb() : Verb("rules", "walsweep rules boundaries --f
             from, to, faults, folder, json, threads,
         };
         config.AddTo(command);
-        command.SetAction(call =>
+        command.SetAction(call => Interruption.Run(stop =>
         {
             var question = QuestionOf(config.Load(call, streams), call.GetValue(from), call.GetValue(to));
             AnswerFolder.Require(call.GetValue(folder), _svg, _png, _table, _design, _leftOut, _details);
             var answer = Answer(
                 question with { Faults = call.GetValue(faults) ?? question.Faults, AsksForLimits = call.GetValue(json) },
                 SweepArguments.OrAllProcessors(call.GetValue(threads)),
-                streams);
+                streams,
+                stop);
+            stop.ThrowIfCancellationRequested();
             streams.Give(call.GetValue(json) ? [RulesFiles.Json(answer)] : Lines(answer, call.GetValue(folder), streams));
             streams.Say(call.GetValue(json) ? [] : TableCaveats.OnLeases(question.Config.Specs));
             Write(answer, call.GetValue(folder), streams);
             return ExitCode.Done;
-        });
+        }));
         return command;
     }
 
@@ -75,14 +77,14 @@ internal sealed class RulesVerb() : Verb("rules", "walsweep rules boundaries --f
             : question;
     }
 
-    private static RulesAnswer Answer(RulesQuestion question, int threads, Streams streams) => Interruption.Run(stop =>
+    private static RulesAnswer Answer(RulesQuestion question, int threads, Streams streams, CancellationToken stop) =>
         ProgressDisplay.Show(streams.Errors, streams.ErrorsAreTerminal, progress =>
         {
             var options = new ParallelOptions { MaxDegreeOfParallelism = threads, CancellationToken = stop };
             var study = new RulesStudy(question, options) { Progress = progress };
             using var verdicts = new EarlyVerdicts(progress.Say, study.VerdictsSoFar);
             return study.Run();
-        }));
+        });
 
     private static IEnumerable<string> Lines(RulesAnswer answer, string? folder, Streams streams) =>
     [

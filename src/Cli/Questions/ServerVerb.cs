@@ -35,7 +35,7 @@ internal sealed class ServerVerb() : Verb("server", "walsweep server --out serve
             compare.Goals, only, table, folder, threads,
         };
         config.AddTo(command);
-        command.SetAction(result =>
+        command.SetAction(result => Interruption.Run(stop =>
         {
             var (file, pictures) = (config.PathIn(result), result.GetValue(folder));
             var setup = Load(config, result, result.GetValue(only), streams);
@@ -51,7 +51,7 @@ internal sealed class ServerVerb() : Verb("server", "walsweep server --out serve
             var threadCount = SweepArguments.OrAllProcessors(result.GetValue(threads));
             var question = compare.QuestionIn(result, setup.Asked);
             setup = setup.Under(question);
-            var goal = question is GoalQuestion search ? Search(setup, search, threadCount, streams) : null;
+            var goal = question is GoalQuestion search ? Search(setup, search, threadCount, streams, stop) : null;
             if (goal is { IsMet: false } && result.GetValue(table) is null && pictures is null)
             {
                 return ExitCode.Unequal;
@@ -63,10 +63,11 @@ internal sealed class ServerVerb() : Verb("server", "walsweep server --out serve
             }
 
             var compared = goal is null ? question?.Combinations() ?? [[]] : [goal.Leading.Row.Edge];
-            var study = Run(setup, setup.ChoicesWith(compared), file, threadCount, streams);
+            var study = Run(setup, setup.ChoicesWith(compared), file, threadCount, streams, stop);
+            stop.ThrowIfCancellationRequested();
             Write(study, result.GetValue(table), pictures, streams);
             return goal is { IsMet: false } ? ExitCode.Unequal : ExitCode.Done;
-        });
+        }));
         return command;
     }
 
@@ -95,21 +96,23 @@ internal sealed class ServerVerb() : Verb("server", "walsweep server --out serve
     }
 
     /// <summary>Prints the goal's answer.</summary>
-    private static ServerGoal Search(ServerSetup setup, GoalQuestion question, int threads, Streams streams)
+    private static ServerGoal Search(ServerSetup setup, GoalQuestion question, int threads, Streams streams, CancellationToken stop)
     {
         ServerGoal goal;
         using (ProgressDisplay.SayWhileWaiting(streams, () => ["the search"]))
         {
-            goal = Interruption.Run(stop => InParallel.Within(threads, () => ServerGoal.Run(setup, question, new Lab(stop))));
+            goal = InParallel.Within(threads, () => ServerGoal.Run(setup, question, new Lab(stop)));
         }
 
+        stop.ThrowIfCancellationRequested();
         streams.Give([goal.Title, goal.Leading.Sentence, .. streams.Fit(NodeGoal.TableOf(goal.Rows) with { Caption = "" }), ""]);
         var notes = NodeGoal.NotesOn(goal.Rows.Select(row => row.Row));
         streams.Give(notes.Count > 0 ? [.. notes, ""] : []);
         return goal;
     }
 
-    private static ServerStudy Run(ServerSetup setup, List<ServerChoice> choices, string file, int threads, Streams streams)
+    private static ServerStudy Run(
+        ServerSetup setup, List<ServerChoice> choices, string file, int threads, Streams streams, CancellationToken stop)
     {
         var (clock, nextS, turn) = (Stopwatch.StartNew(), 0.0, new Lock());
         void SayProgress(int done)
@@ -124,8 +127,7 @@ internal sealed class ServerVerb() : Verb("server", "walsweep server --out serve
             }
         }
 
-        return Interruption.Run(stop =>
-            ServerStudy.Run(setup, choices, file, new() { MaxDegreeOfParallelism = threads, CancellationToken = stop }, SayProgress));
+        return ServerStudy.Run(setup, choices, file, new() { MaxDegreeOfParallelism = threads, CancellationToken = stop }, SayProgress);
     }
 
     private static void Write(ServerStudy all, string? table, string? folder, Streams streams)

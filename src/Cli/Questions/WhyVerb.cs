@@ -34,7 +34,7 @@ internal sealed class WhyVerb() : Verb("why", "walsweep why boundaries v1_5 not_
         config.AddTo(command);
         command.Add(version);
         command.Add(badEvent);
-        command.SetAction(result =>
+        command.SetAction(result => Interruption.Run(stop =>
         {
             var sweep = config.Read(result);
             var question = QuestionOf(sweep, result.GetValue(version), result.GetValue(badEvent), result.GetValue(than));
@@ -47,17 +47,15 @@ internal sealed class WhyVerb() : Verb("why", "walsweep why boundaries v1_5 not_
 
             streams.Warn(sweep.Warnings);
             var threadCount = SweepArguments.OrAllProcessors(result.GetValue(threads));
-            var spots = Interruption.Run(stop =>
-            {
-                var options = new ParallelOptions { MaxDegreeOfParallelism = threadCount, CancellationToken = stop };
-                return result.GetValue(badEvent) is null
-                    ? WeakSpot.List(sweep, question.Version, question.Than!, options, streams.Say)
-                    : [WeakSpot.Find(sweep, question, options, streams.Say)];
-            });
+            var options = new ParallelOptions { MaxDegreeOfParallelism = threadCount, CancellationToken = stop };
+            var spots = result.GetValue(badEvent) is null
+                ? WeakSpot.List(sweep, question.Version, question.Than!, options, streams.Say)
+                : [WeakSpot.Find(sweep, question, options, streams.Say)];
+            stop.ThrowIfCancellationRequested();
             streams.Give(spots is [var only] ? only.Lines() : spots.SelectMany(spot => spot.ExampleLines().Prepend(spot.HowOften())));
             Write(spots[0], result.GetValue(folder), streams);
             return ExitCode.Done;
-        });
+        }));
         return command;
     }
 
