@@ -9,6 +9,14 @@ namespace WalSweep.Tests.Cli;
 public sealed class CheckVerbTests
 {
     [Fact]
+    public void A_config_without_versions_is_checked_under_those_of_its_report()
+    {
+        var (_, output, _) = TestCli.Run("check", "my-cluster", "--faults", "1", "--random", "0", "--json");
+        var names = JsonNode.Parse(output)!["results"]!.AsArray().Select(result => (string?)result!["protocol"]);
+        Assert.Equal(["v1", "v1_5", "v2", "v2_recommended"], names);
+    }
+
+    [Fact]
     public void Any_thread_count_gives_the_same_answer()
     {
         string[] answers =

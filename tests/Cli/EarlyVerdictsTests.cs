@@ -42,7 +42,8 @@ public sealed class EarlyVerdictsTests
     [Fact]
     public void A_check_knows_the_gravest_flaws_before_its_longest_sequences()
     {
-        var plan = CheckPlan.Of(ConfigReader.ParseChanged(CheckPlan.DefaultConfig, "check", []));
+        ProtocolVersion[] versions = [.. ProtocolVersion.Generations, ProtocolVersion.V23];
+        var plan = CheckPlan.Of(ConfigReader.ParseChanged(CheckPlan.DefaultConfig, "check", []), versions);
         using var stop = new CancellationTokenSource();
         List<string> early = [];
         SafetyJudge? judge = null;

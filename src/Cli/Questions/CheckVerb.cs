@@ -23,7 +23,7 @@ internal sealed class CheckVerb() : Verb("check", "walsweep check --protocols v2
     public override Command Build(Streams streams)
     {
         var path = SweepArguments.Required(
-            "CONFIG", "A config with the versions, clusters and scenarios to try. [default: V1, V1.5, V2 and V2.3]", "a config");
+            "CONFIG", "A config with the versions, clusters and scenarios to try. [default: V1, V1.5, V2 and V2 recommended]", "a config");
         path.Arity = ArgumentArity.ZeroOrOne;
         path.Suggest(() => ShippedConfigs.Names(ShippedConfigs.Sweeps));
         var config = new ConfigArguments(path) { HasCount = false };

@@ -80,11 +80,15 @@ internal sealed record CheckPlan(IReadOnlyList<ProtocolVersion> Versions, IReadO
     /// <summary>Whether the search goes on for a promise until it has an example that loses no disk.</summary>
     public bool WantsExamplesWithoutLostDisk { get; init; }
 
-    /// <summary>The default budget. Without versions, it checks the config's; if that lists none, the three generations and V2.3.</summary>
+    /// <summary>
+    /// The default budget. Without versions, it checks the config's. One that lists none gets V2 recommended too, as its report does.
+    /// </summary>
     public static CheckPlan Of(SweepConfig config, IReadOnlyList<ProtocolVersion>? versions = null)
     {
         var listsNone = config.Protocols == ProtocolVersion.Generations;
-        versions ??= listsNone ? [.. config.Protocols, ProtocolVersion.V23] : [.. config.Shown.OrderBy(ProtocolList.ReadingPlaceOf)];
+        versions ??= listsNone
+            ? [.. config.Protocols, ProtocolVersion.V2Recommended]
+            : [.. config.Shown.OrderBy(ProtocolList.ReadingPlaceOf)];
         return new(versions, config.Durability.Modes, new ClusterSpace(config, versions));
     }
 
