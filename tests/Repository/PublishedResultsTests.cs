@@ -75,14 +75,20 @@ public sealed class PublishedResultsTests
 
         Assert.All(["v1_5_patched", "v2", "v2_recommended"], version => Assert.Equal(0, Of(version, "lost_writes")));
         Assert.Equal(["v1_5_patched", "v2_recommended"], card.Keys.Where(version => Of(version, "safe") == 1));
-        AssertSays("README.md", $"V1.5 loses writes in {Share("v1_5", "lost_writes")}, and V2 in none");
-        AssertSays("README.md", $"V1.5 strands {Share("v1_5", "not_recovered")}");
-        AssertSays("README.md", $"in {Share("v2", "no_rebuild_restart")}, and V1.5 in {Share("v1_5", "no_rebuild_restart")}");
-        AssertSays("README.md", $"rises from {WithoutPrimary("v1_5")} to {WithoutPrimary("v2")}");
-        AssertSays("README.md", $"on a shared link it strands {Share("v2", "not_recovered_shared")}");
-        AssertSays("README.md", $"writes, strands {Share("v1_5_patched", "not_recovered")}");
+        Assert.Equal(0, Of("v2", "not_recovered"));
         Assert.Equal(Share("v2", "no_rebuild_restart"), Share("v1_5_patched", "no_rebuild_restart"));
-        Assert.All(["v1_5_patched", "v2"], version => AssertSays("README.md", $"in {Share(version, "no_rebuild")}, as V2 does"));
+        Assert.Equal(Share("v2", "no_rebuild"), Share("v1_5_patched", "no_rebuild"));
+        FormattableString[] sentences =
+        [
+            $"V1.5 loses writes in {Share("v1_5", "lost_writes")} of the scenarios, and V2 in none",
+            $"rises from {WithoutPrimary("v1_5")} to {WithoutPrimary("v2")}",
+            $"never recovers in {Share("v1_5", "not_recovered")} of the scenarios under V1.5",
+            $"in {Share("v1_5_patched", "not_recovered")} under V1.5 patched, and in none under V2",
+            $"V2's share is {Share("v2", "not_recovered_shared")}",
+            $"no rebuild in {Share("v2", "no_rebuild")} of those scenarios, as V2 does",
+            $"none in {Share("v2", "no_rebuild_restart")} of the scenarios, and V1.5 in {Share("v1_5", "no_rebuild_restart")}",
+        ];
+        Assert.All(sentences, sentence => AssertSays("README.md", sentence));
     }
 
     private static void AssertSays(string page, FormattableString text) =>
