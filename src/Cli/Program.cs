@@ -1,4 +1,3 @@
-using System.Runtime;
 using WalSweep.Cli;
 using WalSweep.Sweep.Results;
 
@@ -6,9 +5,6 @@ using WalSweep.Sweep.Results;
 CultureInfo.DefaultThreadCurrentCulture = CultureInfo.InvariantCulture;
 CultureInfo.CurrentCulture = CultureInfo.InvariantCulture;
 
-// Disable background GC here, not in the project file. That setting crashes .NET 10 under a small heap limit, because
-// it then leaves the last page of its table of heap regions inaccessible, and a small heap soon uses those regions.
-GCSettings.LatencyMode = GCLatencyMode.Batch;
 FileSizeLimit.LetWritesFail();
 var streams = Streams.OfProcess();
 MemoryLimit.Watch(streams.Messages);

@@ -70,23 +70,4 @@ internal readonly struct ProtocolV15 : IProtocol
 
         return best;
     }
-
-    // The defaults, spelled out so that this version can be precompiled.
-    static bool IProtocol.JudgesByGain => false;
-    static bool IProtocol.RecoversInTurn => false;
-    static bool IProtocol.WatchesForCopy => false;
-    static bool IProtocol.WatchesForNeed => false;
-    static bool IProtocol.ReplaysSmallestGapFirst => false;
-    static bool IProtocol.LimitsRebuildReservations => true;
-    static bool IProtocol.PacesWrites => false;
-    static bool IProtocol.EstablishesEpochs => false;
-    static bool IProtocol.GivesUpReplicas => true;
-    static double IProtocol.ReserveWhileAway(in AbsenceView view) => double.PositiveInfinity;
-    static bool IProtocol.ReservesToBreakEven => false;
-    static bool IProtocol.ReplaysToBreakEven => false;
-    static bool IProtocol.StreamsByDefault => false;
-    static bool IProtocol.CopiesLive => false;
-    static double IProtocol.RetainedBytes(double configuredBytes) => configuredBytes;
-    static double IProtocol.WorthKeepingEntries(in AbsenceView view) => double.PositiveInfinity;
-    static double IProtocol.CopiesInS(in ReplayView view) => double.PositiveInfinity;
 }

@@ -129,7 +129,7 @@ public readonly struct ProtocolV23 : IProtocol
     private static bool ReplayCanEnd(in RebuildView view) => !view.OthersReplay && (view.OfferedRatePerS < view.ReplayRatePerS
         || (Outruns(view.UsualRatePerS, view.ReplayRatePerS) && !Outruns(view.LeastRatePerS, view.ReplayRatePerS)));
 
-    // The rest is as in V2. It is spelled out so that this version can be precompiled.
+    // The rest is as in V2.
     static LaggingTreatment IProtocol.CanAttemptCatchup(in ContactView view) => ProtocolV2.CanAttemptCatchup(in view);
     static GapVerdict IProtocol.RecoverabilityPolicy(in GapView view) => ProtocolV2.RecoverabilityPolicy(in view);
     static bool IProtocol.DropsExcludedFromRequired => ProtocolV2.DropsExcludedFromRequired;
@@ -137,16 +137,8 @@ public readonly struct ProtocolV23 : IProtocol
     static RebuildOrders IProtocol.OrdersRebuilds => ProtocolV2.OrdersRebuilds;
     static bool IProtocol.StartsEpochOnRestart => ProtocolV2.StartsEpochOnRestart;
     static bool IProtocol.TruncatesDivergentTail => ProtocolV2.TruncatesDivergentTail;
-    static bool IProtocol.EstablishesEpochs => false;
     static bool IProtocol.ObeysWhoeverWrites => ProtocolV2.ObeysWhoeverWrites;
     static FencingRule IProtocol.Fencing => ProtocolV2.Fencing;
     static int IProtocol.PromotionPolicy(ReadOnlySpan<CandidateReport> reports, in PromotionView view) =>
         ProtocolV2.PromotionPolicy(reports, in view);
-    static bool IProtocol.ReservesToBreakEven => false;
-    static bool IProtocol.ReplaysToBreakEven => false;
-    static bool IProtocol.StreamsByDefault => false;
-    static bool IProtocol.CopiesLive => false;
-    static double IProtocol.RetainedBytes(double configuredBytes) => configuredBytes;
-    static double IProtocol.WorthKeepingEntries(in AbsenceView view) => double.PositiveInfinity;
-    static double IProtocol.CopiesInS(in ReplayView view) => double.PositiveInfinity;
 }

@@ -215,10 +215,4 @@ public readonly struct ProtocolV2Recommended : IProtocol
     static double IProtocol.RetainedBytes(double configuredBytes) => RetentionBytes;
     static double IProtocol.WorthKeepingEntries(in AbsenceView view) => WorthKeepingEntries(in view);
     static double IProtocol.CopiesInS(in ReplayView view) => CopiesInS(in view);
-
-    // The defaults, spelled out so that this version can be precompiled.
-    static bool IProtocol.WatchesForNeed => false;
-    static bool IProtocol.ReplaysSmallestGapFirst => false;
-    static bool IProtocol.PacesWrites => false;
-    static bool IProtocol.GivesUpReplicas => true;
 }

@@ -58,7 +58,7 @@ internal struct Fingerprint()
     private static ulong KeyOf(int number) => Mix((ulong)number * 0x9E3779B97F4A7C15);
 }
 
-/// <summary>The value of a <see cref="Fingerprint"/>. It is no UInt128, because .NET 10 cannot precompile methods that use one.</summary>
+/// <summary>The value of a <see cref="Fingerprint"/>: two sums, without a carry between them.</summary>
 internal readonly record struct StateHash(ulong Low, ulong High)
 {
     /// <summary>Whether it is the default, which stands for no state. Precompiled code calls a comparer for <c>==</c>.</summary>

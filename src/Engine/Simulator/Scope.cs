@@ -6,8 +6,7 @@ namespace WalSweep.Engine;
 /// What can happen in a trial. The simulator is compiled once for each scope, and the compiler leaves out the rules that
 /// cannot apply. So each rule is written once, and a simple trial does not pay for failovers.
 /// </summary>
-/// <remarks>A scenario has the same outcome, to the last bit, in every scope that covers it (ScopeTests). The members have no
-/// defaults, because those would keep the simulator from being precompiled.</remarks>
+/// <remarks>A scenario has the same outcome, to the last bit, in every scope that covers it (ScopeTests).</remarks>
 internal interface IScope
 {
     /// <summary>Whether only replica 1 can leave sync, never by a latency spike, and the others are enough to commit.</summary>

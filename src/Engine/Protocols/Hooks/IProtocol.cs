@@ -9,8 +9,6 @@ namespace WalSweep.Engine;
 /// Another program's protocol is a struct that implements this interface. One that changes a few rules of V2 states only those
 /// (<see cref="IVariantOfV2"/>, <see cref="IVariantOfV2Recommended"/>). A hook sees only what a real node could know, so the rates of a
 /// replay and a copy are estimates at first (<see cref="ScenarioParameters.RateEstimate"/>).
-/// <para>.NET 10 cannot precompile a call to a static member that a struct inherits from an interface. So the versions of the usual
-/// sweeps state every member. Other protocols are compiled when first used, and are then just as fast.</para>
 /// </remarks>
 public interface IProtocol
 {
