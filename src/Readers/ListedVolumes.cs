@@ -10,4 +10,8 @@ internal sealed record VolumeRequest(double EntryBytes, int MostVolumes, Func<st
 internal sealed record ListedVolumes(List<ListedVolume> All, string Note, IReadOnlyList<Doubt> Doubts, Alternative Source) : IReading;
 
 /// <summary>A real volume: its line, its size, and the entries that clients write per second if the file has them.</summary>
-internal readonly record struct ListedVolume(int LineNumber, double Bytes, double? WritesPerS);
+internal readonly record struct ListedVolume(int LineNumber, double Bytes, double? WritesPerS)
+{
+    /// <summary>Whether the file has its writes in bytes per second, which the size of an entry has converted.</summary>
+    public bool IsRateInBytes { get; init; }
+}

@@ -24,6 +24,9 @@ internal sealed class WrittenComparison(ResultsLayout layout, ComparisonQuestion
     /// <summary>Whether <c>--set</c> can be added to the command: it is a <c>run</c> that names no folder.</summary>
     public bool TakesSettings { get; init; }
 
+    /// <summary>The config as the user wrote it, if the command has that. The folder's lock has lost the units of its rates.</summary>
+    public SweepConfig? Typed { get; init; }
+
     /// <summary>Fails before the work starts if a file cannot be written.</summary>
     /// <inheritdoc cref="OutputFile.Require"/>
     public void Reserve() => AnswerFolder.Reserve(layout.ComparisonFolder, [_csvName, ComparisonPage.FileName, .. _pictureNames]);
@@ -92,8 +95,9 @@ internal sealed class WrittenComparison(ResultsLayout layout, ComparisonQuestion
         return _simulation?.GetAwaiter().GetResult() ?? Simulate(sweep.Config, swept, stop);
     }
 
-    private IComparison Simulate(SweepConfig config, long swept, CancellationToken stop)
+    private IComparison Simulate(SweepConfig stored, long swept, CancellationToken stop)
     {
+        var config = Typed?.EndingAt(stored.Count) ?? stored;
         _lab = new(stop);
         return InParallel.Within<IComparison>(request.Threads, () => question is GoalQuestion search
             ? GoalAnswer.Run(config, search, swept, _lab)

@@ -156,7 +156,11 @@ internal sealed class RunVerb() : Verb("run", "walsweep run regions")
         request = request with { Report = request.Report with { Threads = request.Threads, Lab = lab } };
         if (request.Report.Report && sweep.Question is not null)
         {
-            var comparison = new WrittenComparison(new(root), sweep.Question, request.Report, streams) { TakesSettings = canStartOver };
+            var comparison = new WrittenComparison(new(root), sweep.Question, request.Report, streams)
+            {
+                TakesSettings = canStartOver,
+                Typed = config,
+            };
             request = request with { Comparison = comparison };
             request.Comparison.Reserve();
         }

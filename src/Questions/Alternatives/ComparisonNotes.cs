@@ -311,7 +311,10 @@ internal static class ComparisonNotes
 
         if (compared == VolumeParameters.EntryBytes)
         {
-            yield return "write_rate and catchup_rate stay the same in entries per second, so their MB/s move with entry_bytes.";
+            yield return ParameterSpace.All.Any(rate => specs[rate].IsGivenInBytes)
+                ? "Rates that are given in MB/s stay the same as entry_bytes changes."
+                : "The rates stay the same in entries per second, so their MB/s move with entry_bytes. "
+                    + "To keep the MB/s, run a config that gives the rates in MB/s.";
         }
 
         foreach (var version in sweep.Protocols)

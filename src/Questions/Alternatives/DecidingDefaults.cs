@@ -182,7 +182,8 @@ internal sealed class DecidingDefaults(SweepConfig sweep, ComparisonQuestion que
     private List<ComparedRow> Simulate(List<ComparedRow> rows, List<Lift> lifts)
     {
         var count = (int)Math.Min(sweep.Count, _mostScenarios);
-        var experiments = rows.ConvertAll(row => new Experiment(row.Version, new(ConfigOf(row, lifts), count), ComparedColumn.OfTrials));
+        var configs = rows.ConvertAll(row => ConfigOf(row, lifts));
+        var experiments = configs.ConvertAll(config => new Experiment(config.Protocols[0], new(config, count), ComparedColumn.OfTrials));
         var results = new Lab(stop).SimulateAll(experiments);
         return [.. rows.Select((row, index) => new ComparedRow(row.Version, row.Values, results[index], null, default))];
     }

@@ -80,7 +80,7 @@ internal sealed record ValueComparison(
             var mayBeCutOff = result[Measure.NotRecovered] > 0;
             var cutOff = mayBeCutOff ? CutOffTrials.Of(row.Own.Scenarios.Config, row.Own.Version, result.Scenarios, lab) : default;
             var reason = StatedReason.Of(row.Own.Scenarios.Config, row.Own.Version, result.CommonestReason, result.Scenarios, stop);
-            return new(row.Own.Version, row.Values, result, withFailingPrimary, cutOff) { Reason = reason };
+            return new(row.Version, row.Values, result, withFailingPrimary, cutOff) { Reason = reason };
         }
 
         var rows = InParallel.Map(planned, Finish, stop);
@@ -147,8 +147,8 @@ internal sealed record ValueComparison(
         PlannedRow RowOf(ProtocolVersion version, Change[] values)
         {
             var config = Change.SetAll(sweep.With([version]), values);
-            var own = new Experiment(version, new(config, scenarios), ComparedColumn.OfTrials);
-            return new(values, own, losesPrimary ? own : SafetyTestOf(config, values, tested));
+            var own = new Experiment(config.Protocols[0], new(config, scenarios), ComparedColumn.OfTrials);
+            return new(version, values, own, losesPrimary ? own : SafetyTestOf(config, values, tested));
         }
 
         return [.. sweep.Protocols.SelectMany(version => combinations.Select(values => RowOf(version, values)))];
@@ -170,7 +170,7 @@ internal sealed record ValueComparison(
         return isValid ? new(version, new(test, scenarios), ComparedColumn.OfSafetyTest) : null;
     }
 
-    private sealed record PlannedRow(Change[] Values, Experiment Own, Experiment? WithFailingPrimary);
+    private sealed record PlannedRow(ProtocolVersion Version, Change[] Values, Experiment Own, Experiment? WithFailingPrimary);
 }
 
 /// <summary>One version with one value for each key.</summary>

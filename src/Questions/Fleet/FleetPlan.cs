@@ -24,8 +24,7 @@ internal sealed record FleetPlan(FleetSpec Fleet, IReadOnlyList<Change[]> Values
     public static FleetPlan Of(FleetSpec fleet) => ForAll(fleet, values: []);
 
     /// <summary>The fleet with the same values in every class.</summary>
-    public static FleetPlan ForAll(FleetSpec fleet, Change[] values) =>
-        new(fleet, fleet.Classes.ConvertAll(one => Array.ConvertAll(values, value => InEntriesOf(one, value))));
+    public static FleetPlan ForAll(FleetSpec fleet, Change[] values) => new(fleet, fleet.Classes.ConvertAll(_ => values));
 
     /// <exception cref="ConfigException">An incident cannot run with these values.</exception>
     public List<(FleetExperiment Experiment, Change[] Values)> Experiments() =>
@@ -100,17 +99,5 @@ internal sealed record FleetPlan(FleetSpec Fleet, IReadOnlyList<Change[]> Values
     {
         var drawn = new ScenarioBuffer(FleetSpec.OnReplica(Fleet.Common, incident, Values[0]).CreateSource());
         return Enumerable.Range(0, _scenariosForMeanOutage).Average(scenario => drawn.Draw(scenario).Weather.FirstOutageS);
-    }
-
-    /// <summary>A rate that is spelled in bytes means the same in every class, whatever the size of its entries.</summary>
-    private static Change InEntriesOf(VolumeClass volumes, Change value)
-    {
-        if (value is not SettingChange { Setting.Unit: UnitKind.EntryRate } rate
-            || !Quantity.TryParse(rate.Text, UnitKind.ByteRate, out var bytesPerS))
-        {
-            return value;
-        }
-
-        return rate with { Spec = new ConstantSpec(bytesPerS / volumes.Config.Specs.Support(VolumeParameters.EntryBytes).Min) };
     }
 }

@@ -130,6 +130,7 @@ internal sealed class VolumeList(LogTable table, VolumeRequest request, VolumeCo
             return doubt;
         }
 
+        var areInBytes = AreRatesInBytes();
         var (sums, volumes) = (SettleParents(sizes).ToHashSet(), new List<ListedVolume>());
         sums = sums.Count > 0 ? sums : SkippedSums(sizes, rates);
         foreach (var (index, row) in _rows.Index())
@@ -140,7 +141,7 @@ internal sealed class VolumeList(LogTable table, VolumeRequest request, VolumeCo
             }
             else
             {
-                volumes.Add(new(row.Line, sizes[index], rates?[index]));
+                volumes.Add(new(row.Line, sizes[index], rates?[index]) { IsRateInBytes = areInBytes?[index] ?? false });
             }
         }
 
@@ -149,6 +150,13 @@ internal sealed class VolumeList(LogTable table, VolumeRequest request, VolumeCo
         var note = $"Sizes are from {table.Quote(columns.Size)}, and write rates from {rateSource}.";
         var notes = string.Join(' ', [note, _remarks.Account(volumes.Count), .. _remarks.Notes]);
         return new ListedVolumes(volumes, notes, _doubts, table.Naming(columns.Size));
+    }
+
+    /// <summary>For each row; null if the file has no rates. Without an entry size, only a rate in bytes has no value.</summary>
+    private List<bool>? AreRatesInBytes()
+    {
+        var cells = new VolumeCells(table, request with { EntryBytes = double.NaN }, _rows);
+        return columns.Rate is { } column && cells.Rates(column).TryGet(out var rates, out _) ? rates.ConvertAll(double.IsNaN) : null;
     }
 
     private void Check(List<ListedVolume> volumes)

@@ -11,6 +11,9 @@ internal sealed class NumberReader(ErrorList errors)
     /// <summary>The size of an entry, which turns bytes per second into entries per second; NaN if it varies.</summary>
     public double EntryBytes { get; set; } = new ScenarioParameters().EntryBytes;
 
+    /// <summary>How many numbers it has converted from bytes per second.</summary>
+    public long ByteRatesRead { get; private set; }
+
     /// <summary>Returns the value in base units, or adds an error and returns null.</summary>
     public double? Read(ParameterDefinition definition, LocatedValue value)
     {
@@ -18,7 +21,7 @@ internal sealed class NumberReader(ErrorList errors)
         if (value.Kind == JsonKind.Text && unit == UnitKind.EntryRate
             && Quantity.TryParse(value.Text, UnitKind.ByteRate, out var bytesPerS))
         {
-            return HasEntrySize(value) ? bytesPerS / EntryBytes : null;
+            return HasEntrySize(value) ? Convert(definition, bytesPerS, UnitKind.ByteRate) : null;
         }
 
         if (value.Kind == JsonKind.Text && Quantity.TryParse(value.Text, unit, out var parsed))
@@ -51,8 +54,16 @@ internal sealed class NumberReader(ErrorList errors)
     }
 
     /// <summary>Converts bytes per second to entries per second where needed: see <see cref="Units.WrittenAs"/>.</summary>
-    public double Convert(ParameterDefinition definition, double number, UnitKind writtenAs) =>
-        writtenAs == definition.Unit ? number : number / EntryBytes;
+    public double Convert(ParameterDefinition definition, double number, UnitKind writtenAs)
+    {
+        if (writtenAs == definition.Unit)
+        {
+            return number;
+        }
+
+        ByteRatesRead++;
+        return number / EntryBytes;
+    }
 
     /// <summary>Adds an error if the entry size varies, since byte rates then cannot be converted.</summary>
     public bool HasEntrySize(LocatedValue value)

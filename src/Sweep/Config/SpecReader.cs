@@ -24,10 +24,12 @@ internal sealed class SpecReader(ErrorList errors, NumberReader numbers, string 
     private static readonly string[] _distributions = [.. DistributionFamily.All.Select(family => family.Name), Choice, Empirical];
 
     private readonly EmpiricalReader _empirical = new(errors, numbers, folder);
+    private readonly string _folder = folder;
 
     /// <summary>Adds errors and returns null if the spec is invalid. The entry size must be read before any rate.</summary>
     public ParameterSpec? Read(ParameterDefinition definition, LocatedValue value)
     {
+        var byteRatesBefore = numbers.ByteRatesRead;
         ParameterSpec? spec = value switch
         {
             { Kind: JsonKind.Text, Text: Units.None } => new ConstantSpec(double.PositiveInfinity),
@@ -42,7 +44,7 @@ internal sealed class SpecReader(ErrorList errors, NumberReader numbers, string 
             numbers.EntryBytes = spec is ConstantSpec constant ? Math.Clamp(constant.Value, definition.Min, definition.Max) : double.NaN;
         }
 
-        return spec;
+        return numbers.ByteRatesRead == byteRatesBefore ? spec : spec?.GivenInBytes(ConverterOf(definition, value, spec));
     }
 
     /// <summary>Splits a choice into unparsed values and optional weights. Adds errors if it is malformed.</summary>
@@ -84,6 +86,28 @@ internal sealed class SpecReader(ErrorList errors, NumberReader numbers, string 
         }
 
         return items.Count > 0;
+    }
+
+    /// <summary>
+    /// Reads a rate again with another entry size, as <c>--set entry_bytes</c> does. That throws a <see cref="ConfigException"/> if its
+    /// bounds then cross. Measured values are only scaled, because their file can take seconds to read.
+    /// </summary>
+    private Func<double, ParameterSpec> ConverterOf(ParameterDefinition definition, LocatedValue value, ParameterSpec spec)
+    {
+        if (spec is EmpiricalSpec measured)
+        {
+            var ownBytes = numbers.EntryBytes;
+            return entryBytes => new EmpiricalSpec(
+                [.. measured.Values.Select(rate => rate * ownBytes / entryBytes)], measured.SourceSha256, definition.IsWhole);
+        }
+
+        return entryBytes =>
+        {
+            var newErrors = new ErrorList();
+            var converted = new SpecReader(newErrors, new(newErrors) { EntryBytes = entryBytes }, _folder).Read(definition, value);
+            newErrors.ThrowIfAny();
+            return converted!;
+        };
     }
 
     /// <summary>A constant or a distribution.</summary>

@@ -166,6 +166,14 @@ internal sealed class VolumeFileReader(LocatedValue value, ErrorList errors, Spa
     {
         var (size, rate) = (RecoveryParameters.VolumeBytes, VolumeParameters.WriteRate);
         var sized = specs.With(size, new ConstantSpec(volume.Bytes));
-        return volume.WritesPerS is { } perS ? sized.With(rate, new ConstantSpec(Math.Max(rate.Min, perS))) : sized;
+        if (volume.WritesPerS is not { } perS)
+        {
+            return sized;
+        }
+
+        var writes = RateOf(perS);
+        return sized.With(rate, volume.IsRateInBytes ? writes.GivenInBytes(entryBytes => RateOf(perS * _entryBytes / entryBytes)) : writes);
+
+        ConstantSpec RateOf(double entriesPerS) => new(Math.Max(rate.Min, entriesPerS));
     }
 }

@@ -3,9 +3,29 @@ namespace WalSweep.Sweep.Space;
 /// <summary>How one parameter gets its value in a scenario, in base units. Immutable.</summary>
 public abstract class ParameterSpec
 {
+    private Func<double, ParameterSpec>? _convert;
+
     private protected ParameterSpec()
     {
     }
+
+    /// <summary>Whether it is a rate of entries that was given in bytes per second. A lock does not keep that.</summary>
+    internal bool IsGivenInBytes => _convert is not null;
+
+    /// <summary>A constant rate of entries that was given in bytes per second.</summary>
+    internal static ParameterSpec OfByteRate(double bytesPerS, double entryBytes) =>
+        new ConstantSpec(bytesPerS / entryBytes).GivenInBytes(otherBytes => new ConstantSpec(bytesPerS / otherBytes));
+
+    /// <summary>A copy that remembers how it was given. <paramref name="convert"/> gives its value for another size of an entry.</summary>
+    internal ParameterSpec GivenInBytes(Func<double, ParameterSpec> convert)
+    {
+        var copy = (ParameterSpec)MemberwiseClone();
+        copy._convert = convert;
+        return copy;
+    }
+
+    /// <summary>What it means if an entry has this size. Only a rate that was given in bytes changes.</summary>
+    internal ParameterSpec ForEntrySize(double entryBytes) => _convert is null ? this : _convert(entryBytes).GivenInBytes(_convert);
 }
 
 /// <summary>The same value in every scenario. <see cref="double.PositiveInfinity"/> is "none", no limit.</summary>

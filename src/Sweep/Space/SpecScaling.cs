@@ -3,8 +3,11 @@ namespace WalSweep.Sweep.Space;
 internal static class SpecScaling
 {
     /// <summary>A setting's value, multiplied in every scenario. Null for <c>auto</c>, and for measured values.</summary>
-    public static ParameterSpec? Times(ParameterSpec spec, double factor, ParameterDefinition setting) =>
-        Times(spec, factor, setting.Max, setting.IsWhole);
+    public static ParameterSpec? Times(ParameterSpec spec, double factor, ParameterDefinition setting)
+    {
+        var scaled = Times(spec, factor, setting.Max, setting.IsWhole);
+        return spec.IsGivenInBytes ? scaled?.GivenInBytes(entryBytes => Times(spec.ForEntrySize(entryBytes), factor, setting)!) : scaled;
+    }
 
     /// <summary>A distribution's optional cut-off stays within <paramref name="most"/>.</summary>
     private static ParameterSpec? Times(ParameterSpec spec, double factor, double most, bool isWhole)

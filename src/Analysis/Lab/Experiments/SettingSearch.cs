@@ -39,8 +39,16 @@ internal sealed class SettingSearch
 
     public static bool IsValid(SweepConfig sweep, ProtocolVersion version, SettingChange value)
     {
-        var specs = sweep.Specs.With(value.Setting, value.Spec);
-        return new[] { specs, specs.For(version) }.Distinct().All(own => SpaceRules.Check(own).Count == 0);
+        try
+        {
+            var changed = Change.SetAll(sweep.With([version]), [value]);
+            SpaceSpecs[] specs = [changed.Specs, changed.Specs.For(changed.Protocols[0])];
+            return specs.Distinct().All(own => SpaceRules.Check(own).Count == 0);
+        }
+        catch (ConfigException)
+        {
+            return false;
+        }
     }
 
     /// <summary>Tries the grid in parallel, and narrows each edge. The ranges ascend.</summary>

@@ -90,7 +90,7 @@ internal sealed class ChangeList
     public static SweepConfig With(SweepConfig sweep, ProtocolVersion version, IReadOnlyList<Change> changes)
     {
         var changed = Change.SetAll(sweep.With([version]), changes.Where(change => !HasOwnValue(version, change)));
-        if (version is not Variant variant)
+        if (changed.Protocols[0] is not Variant variant)
         {
             return changed;
         }
@@ -98,7 +98,7 @@ internal sealed class ChangeList
         var settings = variant.Settings.ToDictionary();
         foreach (var change in changes.OfType<SettingChange>().Where(change => HasOwnValue(version, change)))
         {
-            settings[change.Setting] = change.Spec;
+            settings[change.Setting] = change.SpecIn(changed.Specs);
         }
 
         return changed.With([variant.WithSettings(settings)]);

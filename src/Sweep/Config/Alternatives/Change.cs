@@ -14,7 +14,11 @@ internal closed record Change
     /// <summary>The same for all spellings of a value, such as 60s and 1min.</summary>
     public virtual string Canonical => Text;
 
-    /// <summary>The sweep with these changes. Each parameter has its own random numbers, so all others are drawn as before.</summary>
+    /// <summary>
+    /// The sweep that <c>--set</c> makes with these changes. Each parameter has its own random numbers, so all others are drawn as before.
+    /// A variant can change too, so take the versions from the result.
+    /// </summary>
+    /// <exception cref="ConfigException">A rate that was given in bytes is invalid with a new entry size.</exception>
     public static SweepConfig SetAll(SweepConfig sweep, IEnumerable<Change> changes) => changes.Aggregate(sweep, SetOne);
 
     /// <summary>Such as "replicas 2 and durability sync_all".</summary>
@@ -25,10 +29,27 @@ internal closed record Change
 
     private static SweepConfig SetOne(SweepConfig sweep, Change change) => change switch
     {
-        SettingChange value => sweep.With(sweep.Specs.With(value.Setting, value.Spec), sweep.Durability),
+        SettingChange size when size.Setting == VolumeParameters.EntryBytes => SetEntrySize(sweep, size.Spec),
+        SettingChange value => sweep.With(sweep.Specs.With(value.Setting, value.SpecIn(sweep.Specs)), sweep.Durability),
         DurabilityChange durability => sweep.With(sweep.Specs, durability.Spec),
         RuleChange => throw new ArgumentException($"{change.Key} is a rule, so it changes one design and not a sweep", nameof(change)),
     };
+
+    /// <summary>A rate that was given in bytes per second keeps that value, so its entries per second change.</summary>
+    private static SweepConfig SetEntrySize(SweepConfig sweep, ParameterSpec size)
+    {
+        var specs = sweep.Specs.With(VolumeParameters.EntryBytes, size);
+        var rates = ParameterSpace.All.Where(rate => specs[rate].IsGivenInBytes);
+        ParameterSpec Convert(ParameterSpec spec) =>
+            spec.IsGivenInBytes ? spec.ForEntrySize(specs.Support(VolumeParameters.EntryBytes).Min) : spec;
+        ProtocolVersion WithOwnRates(ProtocolVersion version) =>
+            version is Variant variant && variant.Settings.Values.Any(own => own.IsGivenInBytes)
+                ? variant.WithSettings(variant.Settings.ToDictionary(own => own.Key, own => Convert(own.Value)))
+                : version;
+
+        var converted = specs.With(rates.ToDictionary(rate => rate, rate => Convert(specs[rate])));
+        return sweep.With([.. sweep.Protocols.Select(WithOwnRates)]).With(converted, sweep.Durability);
+    }
 }
 
 /// <summary>Another value for a parameter or a kind of weather. If a list has two for one setting, the later counts.</summary>
@@ -56,6 +77,20 @@ internal sealed record SettingChange(ParameterDefinition Setting, ParameterSpec 
     /// <summary>Removes a limit, or raises it to its maximum if it cannot be removed.</summary>
     public static SettingChange Lifting(ParameterDefinition setting) =>
         new(setting, setting.AllowsNone ? double.PositiveInfinity : setting.Max);
+
+    /// <summary>Its value in a config. A rate that is spelled in bytes means the same there, whatever the size of the entries.</summary>
+    public ParameterSpec SpecIn(SpaceSpecs specs)
+    {
+        if (Setting.Unit != UnitKind.EntryRate)
+        {
+            return Spec;
+        }
+
+        var entryBytes = specs.Support(VolumeParameters.EntryBytes).Min;
+        return Quantity.TryParse(Text, UnitKind.ByteRate, out var bytesPerS)
+            ? ParameterSpec.OfByteRate(bytesPerS, entryBytes)
+            : Spec.ForEntrySize(entryBytes);
+    }
 
     /// <summary>As <c>--set</c> takes it, without the section.</summary>
     public override string ToString() => $"{Key}={(Spec is ConstantSpec ? Text : Canonical)}";

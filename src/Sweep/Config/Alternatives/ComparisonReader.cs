@@ -109,8 +109,8 @@ internal sealed class ComparisonReader
         var versions = question.Versions.Count > 0 ? question.Versions : _sweep.Protocols;
         foreach (var values in question.Combinations())
         {
-            var specs = Change.SetAll(_sweep, values).Specs;
-            var allSpecs = versions.Select(specs.For).Prepend(specs).Distinct();
+            var changed = Change.SetAll(_sweep.With(versions), values);
+            var allSpecs = changed.Protocols.Select(changed.Specs.For).Prepend(changed.Specs).Distinct();
             if (allSpecs.SelectMany(own => SpaceRules.Check(own)).FirstOrDefault() is { } breach)
             {
                 var key = breach.Concerned[0].Key;
