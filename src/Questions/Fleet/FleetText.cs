@@ -103,8 +103,9 @@ internal static class FleetText
         return [$"Under {year.Name}, {share} of {what} \"{experiment.Incident.Name}\" on {experiment.Node}{where}."];
     }
 
-    public static string GoalTitle(FleetStudy study) =>
-        study.Question!.Statement(study.Question.IsOfAllClasses ? " for the fleet" : " for each class", noun: "incident");
+    public static string GoalTitle(FleetStudy study) => study.Question!.IsOfAllClasses
+        ? study.Question.Statement(whose: " for the fleet", noun: "incident", study.GoalsOfAll[0].Row)
+        : study.Question.Statement(whose: " for each class", noun: "incident", study.Goals[0].Own);
 
     /// <summary>Whether the main version meets the goal, and with how much WAL.</summary>
     public static string GoalAnswer(FleetStudy study)
@@ -145,13 +146,15 @@ internal static class FleetText
     {
         const string OnBounds =
             "Where too few chains lose writes, the table has a bound in place of the rate. A larger --count lowers it.";
-        string[] onBounds = study.Question!.LimitsYearlyLosses ? [OnBounds] : [];
+        var tried = study.Years[0].Parts.Select(part => part.Specs);
+        string[] onSample = study.Question!.LimitsYearlyLosses ? [OnBounds] : [];
+        onSample = [.. onSample, .. study.Question.OnOpenEnds(tried)];
         if (study.GoalsOfAll.Count > 0)
         {
             const string OnWorst = $"A node's time is that of the worst kind of incident. To choose, use {FleetSpec.OnlyOption}.";
             var notes = NodeGoal.NotesOn(study.GoalsOfAll.Select(goal => goal.Row));
             var takesWorst = study.Question!.Goals.Exists(goal => goal.IsOfNode) && study.Fleet.Incidents.Count > 1;
-            return [.. notes, .. takesWorst ? [OnWorst] : Array.Empty<string>(), .. onBounds];
+            return [.. notes, .. takesWorst ? [OnWorst] : Array.Empty<string>(), .. onSample];
         }
 
         static List<string> NotesOf(IEnumerable<ClassGoal> goals) =>
@@ -163,7 +166,7 @@ internal static class FleetText
         return
         [
             .. byText.Select(same => same.Count() == study.Fleet.Classes.Count ? same.Key : $"{Few([.. same])}: {same.Key}"),
-            .. onBounds,
+            .. onSample,
             study.Question!.IsAboutFact
                 ? "The year below has the config's own values."
                 : "The year below has the values of the rows that show a WAL. A class without a value keeps the config's.",

@@ -26,6 +26,9 @@ internal sealed partial record Goal(Measure Measure, double Limit, bool AllowsEq
     /// <summary>The share of the scenarios that may miss the limit. It is 0 for a peak or a mean, and if none may.</summary>
     public double AllowedShare => Measure.Statistic == Statistic.P99 ? 0.01 : Measure.IsShare ? HarmOf(Limit) : 0;
 
+    /// <summary>Whether a single scenario can break it: it limits a peak, or allows a harm in none.</summary>
+    public bool IsAbsolute => Measure.Statistic == Statistic.Peak || (Measure.IsShare && AllowedShare == 0);
+
     /// <summary>Whether stranding a replica could meet it. The others count that replica as rebuilt, or as infinitely slow.</summary>
     public bool IgnoresStranding => Measure != Measure.NoRebuild && Measure != Measure.NotRecovered
         && Measure != Measure.RecoveryP99 && Measure != Measure.MeanRecovery && !IsOfNode;
@@ -105,10 +108,11 @@ internal sealed partial record Goal(Measure Measure, double Limit, bool AllowsEq
         return Measure.IsShare ? NumberText.ExactPercent(Measure.IsMoreBetter ? 1 - harm : harm) : UnitText.TimeRoundedDown(value);
     }
 
-    public override string ToString() => Describe("scenario");
-
-    /// <summary><paramref name="noun"/> is what a share counts.</summary>
-    public string Describe(string noun)
+    /// <summary>
+    /// <paramref name="noun"/> is what a share counts. No sample shows that a goal always holds, so an absolute one says how many were
+    /// <paramref name="tried"/>.
+    /// </summary>
+    public string Describe(string noun, int tried)
     {
         var (strict, orEqual) = Measure.IsMoreBetter ? ("over", "at least") : ("under", "at most");
         var bound = $"{(AllowsEqual ? orEqual : strict)} {LimitText}";
@@ -117,15 +121,20 @@ internal sealed partial record Goal(Measure Measure, double Limit, bool AllowsEq
             return $"volumes lose writes {(AllowsEqual ? "at most" : "less than")} {LimitText}";
         }
 
+        var sample = NumberText.Counted(tried, noun);
         if (!Measure.IsShare)
         {
-            return $"{Measure.Heading} {bound}";
+            return IsAbsolute ? $"{Measure.Heading} {bound} in all of {sample}" : $"{Measure.Heading} {bound}";
         }
 
-        var allOrNone = Measure.IsMoreBetter ? $"every {noun}" : $"no {noun}";
-        var length = Measure == Measure.WriteStall ? " of over a minute" : "";
-        return Measure == Measure.NotRecovered && AllowedShare == 0 ? "every replica recovers"
-            : $"{Measure.Heading}{length} in {(AllowedShare == 0 ? allOrNone : $"{bound} of {noun}s")}";
+        var subject = Measure == Measure.WriteStall ? $"{Measure.Heading} of over a minute" : Measure.Heading;
+        if (!IsAbsolute)
+        {
+            return $"{subject} in {bound} of {noun}s";
+        }
+
+        return Measure == Measure.NotRecovered ? $"the replicas recover in all of {sample}"
+            : $"{subject} in {(Measure.IsMoreBetter ? "all" : "none")} of {sample}";
     }
 
     private static UnitKind KindOf(AxisUnit unit) => unit == AxisUnit.Seconds ? UnitKind.Duration : UnitKind.Size;

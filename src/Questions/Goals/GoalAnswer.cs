@@ -9,7 +9,7 @@ namespace WalSweep.Questions.Goals;
 /// <summary>The result of <c>--goal</c>: for each version, the values of a key that meet the goals.</summary>
 internal sealed record GoalAnswer(SweepConfig Sweep, GoalQuestion Question, int Scenarios, List<GoalRow> Rows) : IComparison
 {
-    public string Title => Question.Statement(whose: "", noun: "scenario");
+    public string Title => Question.Statement(whose: "", noun: "scenario", Rows[0]);
 
     public string Origin => $"These are the first {NumberText.Counted(Scenarios, "scenario")}. As many fresh ones confirm each value.";
 
@@ -23,7 +23,7 @@ internal sealed record GoalAnswer(SweepConfig Sweep, GoalQuestion Question, int 
 
     public bool IsMet => Rows.Exists(row => row is { Kind: GoalRowKind.Version, IsMet: true });
 
-    public List<string> Notes => [.. NotesOnRows, .. OnLostWrites(), .. OnKey()];
+    public List<string> Notes => [.. NotesOnRows, .. Question.OnOpenEnds([Sweep.Specs]), .. OnLostWrites(), .. OnKey()];
 
     /// <summary>The notes that do not depend on the config's weather.</summary>
     public List<string> NotesOnRows => [.. OnMisses(), .. OnHarm(), .. OnShortStalls(), .. OnSlowReplay()];

@@ -108,13 +108,41 @@ internal sealed record GoalQuestion : ComparisonQuestion
         return search.WhyTooRare(sweep) is { } tooRare ? throw Goal.Refusal(tooRare) : search;
     }
 
-    /// <summary>Such as "Goal for each class: no rebuild in every incident." <paramref name="noun"/> is what a share counts.</summary>
-    public string Statement(string whose, string noun) =>
-        $"{(Goals.Count == 1 ? "Goal" : "Goals")}{whose}: {string.Join(", and ", Goals.Select(goal => goal.Describe(noun)))}.";
+    /// <summary>
+    /// Such as "Goal for each class: no rebuild in all of 8,192 incidents." <paramref name="noun"/> is what a share counts, and any row of
+    /// the answer says how many were tried.
+    /// </summary>
+    public string Statement(string whose, string noun, GoalRow row)
+    {
+        var clauses = Goals.Select(goal => goal.Describe(noun, row.Shown[0].ResultFor(goal.Measure).Scenarios));
+        return $"{(Goals.Count == 1 ? "Goal" : "Goals")}{whose}: {string.Join(", and ", clauses)}.";
+    }
 
-    /// <summary>How many scenarios confirm an edge: those of a comparison, or more for a small config or a rare share.</summary>
-    public int SizeFor(SweepConfig sweep, long swept) =>
-        (int)Math.Max(ValueComparison.SizeFor(sweep, swept), Math.Clamp(WantedScenarios, LeastScenarios, MostFor(sweep)));
+    /// <summary>
+    /// How many scenarios confirm an edge: those of a comparison, or more for a small config or a rare share. An absolute goal gets all
+    /// that were swept, because any of those could contradict the answer.
+    /// </summary>
+    public int SizeFor(SweepConfig sweep, long swept)
+    {
+        var usual = Math.Max(ValueComparison.SizeFor(sweep, swept), Math.Clamp(WantedScenarios, LeastScenarios, MostFor(sweep)));
+        return (int)(Goals.Exists(goal => goal.IsAbsolute) ? Math.Max(usual, Math.Min(swept, _mostScenarios)) : usual);
+    }
+
+    /// <summary>A note if an absolute goal depends on the size of the sample, because a distribution has no upper end.</summary>
+    public string[] OnOpenEnds(IEnumerable<SpaceSpecs> tried)
+    {
+        static bool IsOpen(SpaceSpecs specs, ParameterDefinition key) =>
+            specs[key] is FamilySpec { Family.IsPair: false, Arguments: [.., var most] } && most >= key.Max
+            && FaultSwitches.WhyIdle(specs, key) is null;
+        var open = ParameterSpace.All.Where(key => key != Setting && tried.Any(specs => IsOpen(specs, key))).ToList();
+        if (open.Count == 0 || !Goals.Exists(goal => goal.IsAbsolute))
+        {
+            return [];
+        }
+
+        var keys = $"{DisplayText.Listed(open.Select(key => key.Key))} {(open.Count == 1 ? "has" : "have")}";
+        return [$"{keys} no upper end, so a larger sample can miss the goal with the same value."];
+    }
 
     /// <summary>How many of these the safety test takes, whose trials are slower.</summary>
     public int TestSizeFor(int scenarios) => (int)Math.Min(scenarios, Math.Max(WorkBudget.Scenarios, WantedScenarios));

@@ -12,7 +12,7 @@ internal sealed record ServerGoal(GoalQuestion Question, List<NodeGoal> Rows, Pr
     /// <summary>The size of the largest sample that the search asks for. That one gets the usual number of nodes.</summary>
     private const int _askedScenarios = 1 << 15;
 
-    public string Title => Question.Statement(whose: "", noun: "volume");
+    public string Title => Question.Statement(whose: "", noun: "volume", Rows[0].Row);
 
     public bool IsMet => Rows.Exists(goal => goal.Row.IsMet);
 

@@ -266,10 +266,43 @@ public sealed class GoalAnswerTests
     {
         var answer = Ask("retention_bytes v2 outages=0", "no_rebuild>90%", "not_recovered=0");
 
-        Assert.EndsWith("and every replica recovers.", answer.Title, StringComparison.Ordinal);
+        Assert.EndsWith("and the replicas recover in all of 2,048 scenarios.", Plain(answer.Title), StringComparison.Ordinal);
         MessageAssert.Names(TextOf(answer), "V2 any – –");
         MessageAssert.Names(string.Concat(answer.Notes), "no replica falls behind");
     }
+
+    /// <summary>Only scenarios beyond a comparison's 100,000 have the longest outage, which the answer must cover too.</summary>
+    [Fact]
+    public void A_goal_that_allows_no_rebuild_holds_in_the_whole_sweep()
+    {
+        const int Compared = 100_000, Swept = 200_000;
+        static string WithSeed(int seed) => $$"""
+            { "name": "rare", "count": {{Swept}}, "seed": {{seed}}, "sampling": "random", "parameters": { "write_rate": "10MB/s" },
+              "weather": { "outage": { "lognormal": { "median": "5s", "sigma": 0.75 } } } }
+            """;
+        static double LongestS(SweepConfig sweep, long first, int count)
+        {
+            var drawn = new ScenarioBuffer(sweep.CreateSource());
+            return Enumerable.Range(0, count).Max(number => drawn.Draw(first + number).Weather.FirstOutageS);
+        }
+
+        static bool HasLateOutlier(SweepConfig sweep) => LongestS(sweep, Compared, Swept - Compared)
+            > 1.2 * Math.Max(LongestS(sweep, 0, Compared), LongestS(sweep, SobolSequence.RunLength, Compared));
+        var json = Enumerable.Range(0, 100).Select(WithSeed).First(text => HasLateOutlier(Configs.Parse(text)));
+
+        var answer = AskIn(json, "retention_bytes v2", "no_rebuild>=100%");
+
+        Assert.InRange(answer.Rows[0].Edge.Single().Number, 10e6 * LongestS(Configs.Parse(json), 0, Swept), double.MaxValue);
+        Assert.Equal("Goal: no rebuild in all of 200,000 scenarios.", Plain(answer.Title));
+        MessageAssert.Names(string.Concat(answer.Notes), "outage has no upper end");
+    }
+
+    [Theory]
+    [InlineData("write_stall=0", "write stall of over a minute in none of 2,048 scenarios")]
+    [InlineData("peak_wal<9GiB", "peak WAL under 9 GiB in all of 2,048 scenarios")]
+    [InlineData("rebuilt<10%", "no rebuild in over 90 % of scenarios")]
+    public void A_goal_that_one_scenario_can_break_says_how_many_were_tried(string goal, string expected) =>
+        Assert.Equal(expected, Plain(Goal.Parse(goal).Describe("scenario", tried: 2_048)));
 
     [Fact]
     public void A_best_value_at_the_low_end_is_not_given_as_an_optimum() =>
