@@ -50,7 +50,7 @@ internal sealed class GoalChart
             {
                 null when _rows.Exists(one => one.AvoidsHarm) => $"{_answer.Title} Every value of {key} that is enough does harm.",
                 null => $"{_answer.Title} No value of {key} is enough.",
-                { Search.Edges: [] } => $"{_answer.Title} Any {key} will do for {row.Name}.",
+                { Search.Edges: [] } => $"{_answer.Title} Any {key} will do for {row.Name}{row.Proviso}.",
                 _ => $"{_answer.Title} {row.Name} needs {key} {row.Answer}.",
             };
         }

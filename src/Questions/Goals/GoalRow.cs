@@ -33,11 +33,14 @@ internal sealed record GoalRow(GoalRowKind Kind, GoalSearch Search, params List<
     public bool AvoidsHarm { get; private init; }
 
     /// <summary>The results of the values that stand for it. If only the fresh scenarios miss a goal, it shows those.</summary>
-    public List<ComparedRow> Shown { get; } = ValuesOf(Search, Changes).ConvertAll(value =>
-        Search.Trials.RowOf(value, !Search.IsMet && Search.Meets(value, Search.Trials.Full) ? Search.Trials.Fresh : Search.Trials.Full));
+    public List<ComparedRow> Shown { get; } = Search.IsBestAsConfigured
+        ? [Search.Trials.RowOf(value: null, Search.Trials.Full)]
+        : ValuesOf(Search, Changes).ConvertAll(value => ResultOf(Search, value));
 
     /// <summary>What the values that it names make clearly worse than as configured, unless a goal limits it.</summary>
-    public List<Measure> Costs { get; } = Search.IsMet || Search.Edges.Count > 0 ? Search.Trials.CostsOf(ValuesOf(Search, Changes)) : [];
+    public List<Measure> Costs { get; } = Search.IsMet || (Search.Edges.Count > 0 && !Search.IsBestAsConfigured)
+        ? Search.Trials.CostsOf(ValuesOf(Search, Changes))
+        : [];
 
     /// <summary>False if the key keeps the config's value, and one of the changes was searched instead.</summary>
     public bool SearchesKey => Search.Setting == Search.Trials.Question.Setting;
@@ -63,14 +66,18 @@ internal sealed record GoalRow(GoalRowKind Kind, GoalSearch Search, params List<
     public string Answer => this switch
     {
         { SearchesKey: false } => "as configured",
-        { IsMet: true } => string.Join(", or ", Search.Ranges.Select(range => TextOf(range))),
+        { IsMet: true } => string.Join(", or ", Search.Ranges.Select(range => TextOf(range))) + Proviso,
         { AvoidsHarm: true } => "no harmless value",
         _ => "no value",
     };
 
+    /// <summary>A stream on a link of its own has no limit in the model, so a write rate without a limit needs this clause.</summary>
+    public string Proviso => CopiesAtAnyWriteRate && StreamsForFree ? ", if the link carries the writes beside the copy" : "";
+
     /// <summary>If no value meets the goals, those that come closest, such as "9 GiB or more". Empty if all come equally close.</summary>
     public string BestText => Search.Best is not { } best ? "" : EndsOf(best) switch
     {
+        _ when Search.IsBestAsConfigured => "the config's own value",
         (null, null) => "",
         (null, _) when best.Last == 0 => "its lowest value",
         (var first, _) when best.First == best.Last => first!,
@@ -79,15 +86,21 @@ internal sealed record GoalRow(GoalRowKind Kind, GoalSearch Search, params List<
         var (first, last) => $"{first} to {last}",
     };
 
+    /// <summary>Whether the writes during a copy get a link of their own. A node's link carries them in any case.</summary>
+    private bool StreamsForFree =>
+        Search.Trials.Sweep.Specs.StreamsOnOwnLink(Version) && !NodeParameters.HasLink(Search.Trials.Sweep.Specs);
+
+    /// <summary>Whether it allows the highest write rate, and a replica is rebuilt there.</summary>
+    private bool CopiesAtAnyWriteRate => Search.Setting == VolumeParameters.WriteRate && Search.Includes(Search.Values[^1])
+        && Search.Trials.RowOf(Search.Values[^1], GoalTrials.Scan)[Measure.Rebuilt] > 0;
+
     /// <summary>A version's row, and then those that say more. <paramref name="trialsOf"/> gives the trials of a config.</summary>
     public static List<GoalRow> Of(SweepConfig sweep, GoalQuestion question, Func<SweepConfig, GoalTrials> trialsOf)
     {
         GoalSearch SearchIn(SweepConfig config) => new(trialsOf(config), question.Setting, question.Conditions);
         var meeting = SearchIn(sweep).Run();
         var own = Offer(GoalRowKind.Version, meeting);
-
-        // A node's link carries the writes in any case.
-        var mayShareLink = own.IsMet && sweep.Specs.StreamsOnOwnLink(own.Version) && !NodeParameters.HasLink(sweep.Specs);
+        var mayShareLink = own.IsMet && own.StreamsForFree;
         GoalRow?[] rows =
         [
             own,
@@ -128,6 +141,12 @@ internal sealed record GoalRow(GoalRowKind Kind, GoalSearch Search, params List<
     public bool IsIdleFor(Goal goal) => !goal.IgnoresStranding && Shown.TrueForAll(shown => shown[Measure.MeanRecovery] == 0);
 
     public double WorstIn(Measure measure) => Shown.Select(shown => shown[measure]).MaxBy(value => measure.IsMoreBetter ? -value : value);
+
+    private static ComparedRow ResultOf(GoalSearch search, SettingChange value)
+    {
+        var missesOnlyFresh = !search.IsMet && search.Meets(value, search.Trials.Full);
+        return search.Trials.RowOf(value, missesOnlyFresh ? search.Trials.Fresh : search.Trials.Full);
+    }
 
     /// <summary>If one of the changes was searched, the row has only the value that it names.</summary>
     private static List<SettingChange> ValuesOf(GoalSearch search, List<Change> changes) =>

@@ -29,6 +29,10 @@ internal sealed class GoalSearch(GoalTrials trials, ParameterDefinition setting,
     /// <summary>If no value meets the goals, those that come closest.</summary>
     public IndexRange? Best { get; private set; }
 
+    /// <summary>Whether the config comes closer than those. Its value need not be a round one.</summary>
+    public bool IsBestAsConfigured =>
+        Best is not null && _equalMiss * trials.MissOf(value: null, trials.Full) < Shown.Min(value => trials.MissOf(value, trials.Full));
+
     /// <summary>The ends of the ranges, or else of the best values. Where the valid values end is no edge.</summary>
     public List<SettingChange> Edges =>
         [.. EndsOf(Best is { } best ? [best] : Ranges).Where(end => end.IsEdge).Select(end => end.Value).Distinct()];
@@ -125,12 +129,27 @@ internal sealed class GoalSearch(GoalTrials trials, ParameterDefinition setting,
         var allowed = Grid.Where(IsAllowed).ToList();
         var roughMiss = allowed.Min(value => trials.MissOf(value, GoalTrials.First));
         var likely = allowed.Where(value => trials.MissOf(value, GoalTrials.First) <= _equalMiss * roughMiss);
-        var closest = likely.OrderBy(DistanceFromConfig).MinBy(value => trials.MissOf(value, GoalTrials.Scan))!;
-        var mostMiss = _equalMiss * trials.MissOf(closest, GoalTrials.Scan);
-        bool IsAsGood(SettingChange value) => value == closest || (trials.MissOf(value, GoalTrials.Scan) <= mostMiss && IsAllowed(value));
-        Best = _search.Confirm(RangeOf(closest), IsAsGood);
+        SettleBest(likely.OrderBy(DistanceFromConfig).MinBy(MissOf)!, IsAllowed);
+    }
+
+    /// <summary>Takes the values that are as good as one. The grid is coarse, so it starts again if some are clearly better.</summary>
+    private void SettleBest(SettingChange closest, Func<SettingChange, bool> isAllowed)
+    {
+        bool IsAsGood(SettingChange value) => value == closest || (MissOf(value) <= _equalMiss * MissOf(closest) && isAllowed(value));
+        var range = _search.Confirm(RangeOf(closest), IsAsGood)!.Value;
+        SettingChange[] probes = [Values[range.First], Values[(range.First + range.Last) / 2], Values[range.Last]];
+        var better = probes.Where(value => _equalMiss * MissOf(value) < MissOf(closest) && isAllowed(value)).MinBy(MissOf);
+        if (better is not null)
+        {
+            SettleBest(better, isAllowed);
+            return;
+        }
+
+        Best = range;
         Shown = [.. Edges.Append(closest).Distinct()];
     }
+
+    private double MissOf(SettingChange value) => trials.MissOf(value, GoalTrials.Scan);
 
     /// <summary>A ratio, which is at most 1 within the config's own range.</summary>
     private double DistanceFromConfig(SettingChange value)

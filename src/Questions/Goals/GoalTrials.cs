@@ -109,7 +109,7 @@ internal sealed class GoalTrials
         return Meets(value, conditions, Fresh);
     }
 
-    public double MissOf(SettingChange value, int sample) => Question.Goals.Max(goal => goal.MissOf(RowOf(value, sample)));
+    public double MissOf(SettingChange? value, int sample) => Question.Goals.Max(goal => goal.MissOf(RowOf(value, sample)));
 
     /// <summary>The worst of these values for each goal, and for each harm that any does. An earlier value wins a tie.</summary>
     public IEnumerable<SettingChange> WorstOf(List<SettingChange> values)

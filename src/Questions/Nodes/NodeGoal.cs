@@ -10,7 +10,7 @@ internal sealed record NodeGoal(string Name, GoalRow Row)
     public string Sentence => Row switch
     {
         { IsMet: false } => $"No value of {Row.Search.Setting.Key} is enough under {Name}.",
-        { Search.Edges: [] } => $"{Name} meets it with any {Row.Search.Setting.Key}.",
+        { Search.Edges: [] } => $"{Name} meets it with any {Row.Search.Setting.Key}{Row.Proviso}.",
         _ => $"{Name} meets it if {Row.Search.Setting.Key} is {Row.Answer}.",
     };
 

@@ -16,6 +16,13 @@ public sealed class GoalAnswerTests
           "weather": { "outage": { "log_uniform": ["5s", "1h"] } } }
         """;
 
+    /// <summary>A copy takes 17 min. Outages of up to 107 s fit the retention, which is a tenth of them.</summary>
+    internal const string SmallVolume = """
+        { "name": "small", "count": 2048, "protocols": ["v2"], "weather": { "outage": { "uniform": ["10s", "1000s"] } },
+          "parameters": { "volume_bytes": "100GiB", "write_rate": "10MB/s", "retention_bytes": "1GiB", "catchup_rate": "100MB/s",
+                          "rebuild_rate": "100MiB/s" } }
+        """;
+
     /// <summary>409,600 MiB in 2 h are 56.9 MiB/s. A shared link also carries 30 MiB/s of writes.</summary>
     [Fact]
     public void A_rate_gets_its_least_value_and_more_on_a_shared_link()
@@ -303,6 +310,29 @@ public sealed class GoalAnswerTests
     [InlineData("rebuilt<10%", "no rebuild in over 90 % of scenarios")]
     public void A_goal_that_one_scenario_can_break_says_how_many_were_tried(string goal, string expected) =>
         Assert.Equal(expected, Plain(Goal.Parse(goal).Describe("scenario", tried: 2_048)));
+
+    /// <summary>In 20 min, a copy needs 89.5 MB/s of the link's 104.9 MB/s.</summary>
+    [Fact]
+    public void Any_write_rate_comes_with_what_the_link_must_carry()
+    {
+        const string Proviso = ", if the link carries the writes beside the copy";
+        var answer = AskIn(SmallVolume, "write_rate", "recovery_p99<20min");
+
+        Assert.Matches($@"\| V2 any{Proviso} 1\d min.* \| on a shared link at most 1[45] MB/s 1?\d", TextOf(answer));
+        Assert.EndsWith($"Any write_rate will do for V2{Proviso}.", answer.Chart!.Title, StringComparison.Ordinal);
+    }
+
+    /// <summary>Less retention needs more rebuilds, which is a harm. No round value has the peak of the second case.</summary>
+    [Theory]
+    [InlineData("1GiB", 1)]
+    [InlineData("10.75GiB outage={'uniform':['1140s','1160s']}", 10.75)]
+    public void The_best_peak_is_no_worse_than_the_configs_own(string settings, double ownGiB)
+    {
+        var row = AskIn(SmallVolume, $"retention_bytes v2 retention_bytes={settings}", "peak_wal<512MiB").Rows[0];
+
+        Assert.Equal("no harmless value", row.Answer);
+        Assert.InRange(row.WorstIn(Measure.PeakWal) / Units.GiB, 0.9 * ownGiB, 1.001 * ownGiB);
+    }
 
     [Fact]
     public void A_best_value_at_the_low_end_is_not_given_as_an_optimum() =>
