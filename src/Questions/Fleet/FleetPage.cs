@@ -77,7 +77,7 @@ internal sealed class FleetPage(FleetStudy study, Func<string, string> commandFo
             Tables = [FleetTables.Goals(study)],
             Remarks = FleetText.GoalNotes(study),
         };
-        var year = new ReportSection("year", hasGoal ? "A year with these values" : "A year")
+        var year = new ReportSection("year", study.Question is { IsAboutLoad: false } ? "A year with these values" : "A year")
         {
             Display = SectionDisplay.AsAnswer,
             Tables = [Stacked(FleetTables.Year(study))],

@@ -43,7 +43,7 @@ internal sealed class FleetSearch
 
     public FleetYear AsConfigured() => YearOf(FleetPlan.Of(_fleet));
 
-    /// <summary>One value for all classes, searched on nodes. The year has that value, if there is one.</summary>
+    /// <summary>One value for all classes, searched on nodes. The year has that value, unless it is a load.</summary>
     public (NodeGoal Goal, FleetYear Year) ForAllClasses()
     {
         FleetPlan PlanWith(Change[] values) => FleetPlan.ForAll(_fleet, values);
@@ -61,7 +61,8 @@ internal sealed class FleetSearch
 
         var search = Search(_fleet.Common, Question, PlanWith, Allows);
         var row = new GoalRow(GoalRowKind.Version, search);
-        return (new(row.Version.Label, row), YearOf(PlanWith(row.Edge)) with { Condition = Change.Describe(row.Edge) });
+        var values = Question.IsAboutLoad ? [] : row.Edge;
+        return (new(row.Version.Label, row), YearOf(PlanWith(values)) with { Condition = Change.Describe(values) });
     }
 
     /// <summary>A value for each class. Lone volumes find the way. A class is searched on nodes only if those do not confirm it.</summary>

@@ -146,15 +146,20 @@ internal static class FleetText
     {
         const string OnBounds =
             "Where too few chains lose writes, the table has a bound in place of the rate. A larger --count lowers it.";
-        var tried = study.Years[0].Parts.Select(part => part.Specs);
-        string[] onSample = study.Question!.LimitsYearlyLosses ? [OnBounds] : [];
-        onSample = [.. onSample, .. study.Question.OnOpenEnds(tried)];
+        string[] onBounds = study.Question!.LimitsYearlyLosses ? [OnBounds] : [];
+        string[] onYear = study.Question switch
+        {
+            { IsAboutLoad: true } => ["The year below has the config's own values."],
+            { IsOfAllClasses: true } => [],
+            _ => ["The year below has the values of the rows that show a WAL. A class without a value keeps the config's."],
+        };
+        string[] last = [.. onBounds, .. study.Question.OnOpenEnds(study.Years[0].Parts.Select(part => part.Specs)), .. onYear];
         if (study.GoalsOfAll.Count > 0)
         {
             const string OnWorst = $"A node's time is that of the worst kind of incident. To choose, use {FleetSpec.OnlyOption}.";
             var notes = NodeGoal.NotesOn(study.GoalsOfAll.Select(goal => goal.Row));
             var takesWorst = study.Question!.Goals.Exists(goal => goal.IsOfNode) && study.Fleet.Incidents.Count > 1;
-            return [.. notes, .. takesWorst ? [OnWorst] : Array.Empty<string>(), .. onSample];
+            return [.. notes, .. takesWorst ? [OnWorst] : Array.Empty<string>(), .. last];
         }
 
         static List<string> NotesOf(IEnumerable<ClassGoal> goals) =>
@@ -166,10 +171,7 @@ internal static class FleetText
         return
         [
             .. byText.Select(same => same.Count() == study.Fleet.Classes.Count ? same.Key : $"{Few([.. same])}: {same.Key}"),
-            .. onSample,
-            study.Question!.IsAboutFact
-                ? "The year below has the config's own values."
-                : "The year below has the values of the rows that show a WAL. A class without a value keeps the config's.",
+            .. last,
         ];
     }
 

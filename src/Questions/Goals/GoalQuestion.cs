@@ -56,6 +56,9 @@ internal sealed record GoalQuestion : ComparisonQuestion
     /// <summary>Whether the key is given to the user, and is no setting to choose.</summary>
     public bool IsAboutFact => Setting.Section == ParameterSection.Weather || _facts.Contains(Setting);
 
+    /// <summary>Whether the key is a fact of the volumes or of the weather. Years that differ in one cannot be compared.</summary>
+    public bool IsAboutLoad => IsAboutFact && !NodeParameters.All.Contains(Setting);
+
     public ParameterDefinition Setting => Keys[0].Parameter!;
 
     public bool LimitsYearlyLosses => Goals.Exists(goal => goal.Measure == Measure.YearlyLosses);

@@ -87,6 +87,28 @@ public sealed class FleetGoalTests
         Assert.Equal([Durability.SyncAll], parts.SelectMany(part => part.Experiment.Config.Durability.Modes).Distinct());
     }
 
+    /// <summary>V1.5 keeps WAL for only 5 min, so its values are far below those of V2.</summary>
+    [Theory]
+    [InlineData("write_rate", "no_rebuild>=90%")]
+    [InlineData("outage", "whole_p99<10min")]
+    public void The_years_of_all_versions_have_the_load_of_the_config(string key, string goal)
+    {
+        const string Fleet = """
+            { "name": "x", "protocols": ["v1_5", "v2"], "parameters": { "write_rate": "1MB/s", "retention_bytes": "2GB" },
+              "fleet": { "nodes": 3, "bandwidth": "1GB/s", "classes": { "db": { "volumes": 2, "parameters": { "volume_bytes": "1TB" } } },
+                "incidents": { "deploy": { "per_year": 4, "rolling": true, "weather": { "outage": "8min" } } } } }
+            """;
+        static (double, double) LoadOf(FleetPart part) =>
+            (part.Specs.Support(VolumeParameters.WriteRate).Max * 4096, part.Specs.Support(WeatherParameters.Outage).Max);
+
+        var study = FleetRun.Of(FleetRun.Read(Fleet).Only(["replica"]), key, goal);
+
+        var rows = study.GoalsOfAll.Select(one => one.Row).Concat(study.Goals.Select(one => one.Own));
+        Assert.Equal(2, rows.Where(row => row.IsMet).DistinctBy(row => row.Answer).Count());
+        Assert.All(study.Years.SelectMany(year => year.Parts), part => Assert.Equal((1e6, 480), LoadOf(part)));
+        Assert.Contains("The year below has the config's own values.", FleetText.GoalNotes(study));
+    }
+
     private static FleetSpec Shipped(string[] only, params string[] settings) =>
         FleetReader.Load(FleetRun.Shipped, [ConfigChange.OfVersions("v2"), .. settings.Select(ConfigArguments.SettingOf)]).Only(only);
 }
