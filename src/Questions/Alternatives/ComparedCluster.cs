@@ -48,6 +48,28 @@ internal static class ComparedCluster
         return $"{Sentence("Cluster:", given)}{Sentence("Defaults:", defaults)}{Sentence("Each row averages over", averaged)}".TrimEnd();
     }
 
+    /// <summary>
+    /// For the terminal, which leaves the cluster to the page. Modes and quorums differ in kind, so their average holds for none of them.
+    /// </summary>
+    public static IEnumerable<string> OnMixedQuorums(SweepConfig sweep, ComparisonQuestion question)
+    {
+        bool IsCompared(string key) => question.Keys.Any(compared => compared.Name == key);
+        static string Note(string key, IEnumerable<string> values) =>
+            $"Each row averages over {key} {DisplayText.Listed(values)}. To see one, run the sweep with --set {key}={values.First()}";
+
+        var modes = sweep.Durability.Modes;
+        if (modes.Count > 1 && !IsCompared(ConfigKeys.Durability))
+        {
+            yield return Note(ConfigKeys.Durability, modes.Select(mode => Spelling.Of(mode)));
+        }
+
+        var replicas = VolumeParameters.Replicas;
+        if (sweep.Specs[replicas] is DrawnSpec drawn && Varies(drawn) && !IsCompared(replicas.Key))
+        {
+            yield return Note(replicas.Key, RoundValues.Of(drawn, replicas.Unit, entryBytes: double.NaN).Select(value => value.Text));
+        }
+    }
+
     /// <summary>Whether a version ignores the sweep's value of a setting.</summary>
     public static bool HasOwn(ProtocolVersion version, ParameterDefinition setting) =>
         (version is Variant variant && variant.Settings.ContainsKey(setting))

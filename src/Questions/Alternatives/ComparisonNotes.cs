@@ -30,7 +30,9 @@ internal static class ComparisonNotes
         var showsLosses = showsSafety || comparison.Rows.Any(row => row[Measure.Lost] > 0);
         string?[] notes =
         [
-            isBrief ? null : ComparedCluster.Describe(comparison.Sweep, comparison.Question),
+            .. isBrief
+                ? ComparedCluster.OnMixedQuorums(comparison.Sweep, comparison.Question)
+                : [ComparedCluster.Describe(comparison.Sweep, comparison.Question)],
             ComparisonColumns.InEveryRow(comparison.Table, comparison.Rows[0]),
             .. OnIdleKeys(comparison),
             .. OnMissingMeans(comparison),

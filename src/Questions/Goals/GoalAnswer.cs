@@ -23,12 +23,12 @@ internal sealed record GoalAnswer(SweepConfig Sweep, GoalQuestion Question, int 
 
     public bool IsMet => Rows.Exists(row => row is { Kind: GoalRowKind.Version, IsMet: true });
 
-    public List<string> Notes => [.. NotesOnRows, .. Question.OnOpenEnds([Sweep.Specs]), .. OnLostWrites(), .. OnKey()];
+    public List<string> Notes => [.. ComparedCluster.OnMixedQuorums(Sweep, Question), .. NotesOnAnswer];
 
     /// <summary>The notes that do not depend on the config's weather.</summary>
     public List<string> NotesOnRows => [.. OnMisses(), .. OnHarm(), .. OnShortStalls(), .. OnSlowReplay()];
 
-    public List<string> AllNotes => [.. Notes, ComparedCluster.Describe(Sweep, Question)];
+    public List<string> AllNotes => [.. NotesOnAnswer, ComparedCluster.Describe(Sweep, Question)];
 
     public EstimateTable Table
     {
@@ -69,6 +69,8 @@ internal sealed record GoalAnswer(SweepConfig Sweep, GoalQuestion Question, int 
             return columns.Of(owners.Keys, tried => tried.Version).ToReport(ValueComparison.Name, "");
         }
     }
+
+    private List<string> NotesOnAnswer => [.. NotesOnRows, .. Question.OnOpenEnds([Sweep.Specs]), .. OnLostWrites(), .. OnKey()];
 
     /// <exception cref="OperationCanceledException">Cancellation was requested.</exception>
     public static GoalAnswer Run(SweepConfig config, GoalQuestion question, long swept, Lab lab)

@@ -48,6 +48,18 @@ public sealed class ValueComparisonTests
         MessageAssert.InOrder(ComparisonPage.Write(comparison, slideSvg: null), "Defaults: ", "writes safe? V2: yes", "extra bandwidth");
     }
 
+    [Theory]
+    [InlineData("durability={'choice':['best_effort','sync_all']}", "durability best_effort and sync_all")]
+    [InlineData("parameters.replicas={'choice':[1,3]}", "replicas 1 and 3")]
+    public void The_terminal_says_if_a_row_mixes_modes_or_quorums(string setting, string mix)
+    {
+        Assert.StartsWith(
+            $"Each row averages over {mix}.", Compare("catchup_rate=5k/s,9k/s", "protocols=['v2']", setting).Notes[0],
+            StringComparison.Ordinal);
+        var compared = Compare(mix.Split(' ')[0], "protocols=['v2']", setting);
+        Assert.DoesNotContain("averages over", string.Concat(compared.Notes), StringComparison.Ordinal);
+    }
+
     [Fact]
     public void No_loss_in_the_sample_does_not_read_as_safe()
     {
