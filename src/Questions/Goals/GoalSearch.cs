@@ -103,7 +103,10 @@ internal sealed class GoalSearch(GoalTrials trials, ParameterDefinition setting,
     private void Confirm(List<IndexRange> rough)
     {
         (Ranges, Best) = ([], null);
-        foreach (var range in rough.Select(range => _search.Confirm(range, Holds)).OfType<IndexRange>().OrderBy(range => range.First))
+        bool MayHold(SettingChange value) => !trials.IsRuledOut(value, conditions);
+        var confirmed = rough.Select(range => _search.Confirm(range, Holds)).OfType<IndexRange>();
+        var solid = confirmed.Select(range => _search.WithoutGaps(range, MayHold, Holds)).OfType<IndexRange>();
+        foreach (var range in solid.OrderBy(range => range.First))
         {
             // Ranges that have grown into each other become one.
             if (Ranges is [.., var last] && range.First <= last.Last + 1)

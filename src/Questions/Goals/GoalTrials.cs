@@ -109,6 +109,10 @@ internal sealed class GoalTrials
         return Meets(value, conditions, Fresh);
     }
 
+    /// <summary>Whether the largest sample that a value has had, or else the smallest, shows that it misses a condition.</summary>
+    public bool IsRuledOut(SettingChange value, List<ICondition> conditions) =>
+        conditions.Exists(condition => IsRuledOut(value, condition, LargestSampleOf(value)));
+
     public double MissOf(SettingChange? value, int sample) => Question.Goals.Max(goal => goal.MissOf(RowOf(value, sample)));
 
     /// <summary>The worst of these values for each goal, and for each harm that any does. An earlier value wins a tie.</summary>
@@ -136,18 +140,20 @@ internal sealed class GoalTrials
     {
         for (var sample = LargestSampleOf(value); ; sample++)
         {
-            var isMet = IsMet(value, condition, sample);
-            if (isMet && sample >= trusted)
+            if (sample >= trusted && IsMet(value, condition, sample))
             {
                 return true;
             }
 
-            if (!isMet && (sample >= Full || condition.IsClearlyMissedBy(RowOf(value, sample), BaselineOf(value, condition, sample))))
+            if (IsRuledOut(value, condition, sample))
             {
                 return false;
             }
         }
     }
+
+    private bool IsRuledOut(SettingChange? value, ICondition condition, int sample) => !IsMet(value, condition, sample)
+        && (sample >= Full || condition.IsClearlyMissedBy(RowOf(value, sample), BaselineOf(value, condition, sample)));
 
     private bool IsMet(SettingChange? value, ICondition condition, int sample) =>
         condition.IsMetBy(RowOf(value, sample), BaselineOf(value, condition, sample));

@@ -334,6 +334,22 @@ public sealed class GoalAnswerTests
         Assert.InRange(row.WorstIn(Measure.PeakWal) / Units.GiB, 0.9 * ownGiB, 1.001 * ownGiB);
     }
 
+    /// <summary>A replay takes a ninth of the outage. Before it, the replica waits 0 to 5 s for the next probe.</summary>
+    [Theory]
+    [InlineData("8s")]
+    [InlineData("9s")]
+    [InlineData("10s")]
+    public void No_value_of_a_range_misses_the_goal_between_two_probes(string limit)
+    {
+        var row = AskIn(SmallVolume, "outage v2 reconnect_interval=5s outage_start=10s", $"recovery_p99<{limit}").Rows[0];
+        var (search, trials) = (row.Search, row.Search.Trials);
+
+        Assert.True(row.IsMet);
+        Assert.All(
+            search.Values.Where(value => value.Number >= 1 && search.Includes(value)),
+            value => Assert.InRange(trials.RowOf(value, GoalTrials.Scan)[Measure.RecoveryP99], 0, trials.Question.Goals[0].Limit));
+    }
+
     [Fact]
     public void A_best_value_at_the_low_end_is_not_given_as_an_optimum() =>
         MessageAssert.Names(string.Concat(Ask("write_rate v2", "recovery_p99<1us").Notes), "KiB/s or less under V2");

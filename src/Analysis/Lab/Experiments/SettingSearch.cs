@@ -83,6 +83,37 @@ internal sealed class SettingSearch
         return last is null ? null : new(first, last.Value);
     }
 
+    /// <summary>
+    /// A periodic probe makes a saw-tooth of a result, so values can pass and fail in turn. This moves each edge inward, until no value
+    /// within a step of the grid fails a cheap test. A new edge must pass the costly one. Null if nothing is left.
+    /// </summary>
+    public IndexRange? WithoutGaps(IndexRange range, Func<SettingChange, bool> mayPass, Func<SettingChange, bool> passes)
+    {
+        int? PastGaps(int edge, int innermost)
+        {
+            int? safe = edge;
+            var index = edge;
+            while (index != innermost && (safe is null || AreNear(safe.Value, index)))
+            {
+                index += Math.Sign(innermost - edge);
+                var isPassing = safe is null ? passes(Values[index]) : mayPass(Values[index]);
+                safe = isPassing ? safe ?? index : null;
+            }
+
+            return safe;
+        }
+
+        if ((range.First == 0 ? 0 : PastGaps(range.First, range.Last)) is not { } first)
+        {
+            return null;
+        }
+
+        var last = range.Last == Values.Count - 1 ? range.Last : PastGaps(range.Last, first);
+        return last is null ? null : new(first, last.Value);
+    }
+
+    private bool AreNear(int one, int other) => Values[Math.Max(one, other)].Number < _gridRatio * Values[Math.Min(one, other)].Number;
+
     /// <summary>Walks in doubling steps: outward while values pass, or inward while they fail.</summary>
     private int? MoveEdge(int edge, int outermost, int innermost, Func<SettingChange, bool> passes)
     {
