@@ -20,6 +20,10 @@ public sealed class BaselineTests
     }
 
     [Fact]
+    public void Every_table_was_recorded_beside_the_reference() =>
+        Assert.All(_tables, table => Assert.Matches(@"\| Reference +\| Relative +\|", File.ReadAllText(table)));
+
+    [Fact]
     public void Every_error_is_under_a_tenth_of_its_mean() => Assert.All(_tables, table =>
     {
         var times = TimesIn(table);
