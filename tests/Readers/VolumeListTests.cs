@@ -28,6 +28,7 @@ public sealed partial class VolumeListTests : IDisposable
     [InlineData("name,size_gib,write_rate\n,-,\na,100,256/s\nb,200,512/s\n", "300 GiB and 3 MiB/s", "Used all 2 rows")]
     [InlineData("name,size_gib\n[-],[-]\na,100\nb,200\n", "2 volumes, 300 GiB", "Used all 2 rows")]
     [InlineData("name,store\na,1.5tb\nb,511gb\nc,1023mb\nd,1023kb\ne,1024b\n", "5 volumes, 2 TiB", "Sizes are from \"store\"")]
+    [InlineData("name,shard size\na,100GiB\nb,200GiB\n", "2 volumes, 300 GiB", "Sizes are from \"shard size\"")]
     public void A_clear_list_is_read_and_the_note_says_how(string text, string sum, string note)
     {
         var (exitCode, errors) = Run(text);
@@ -48,6 +49,8 @@ public sealed partial class VolumeListTests : IDisposable
     [InlineData("name,size,iops\na,1GiB,256\nb,3GiB,768\n", "2 volumes, 4 GiB and 4 MiB/s")]
     [InlineData("name,size\na,1GiB\nb\nc,3GiB\n", "2 volumes, 4 GiB")]
     [InlineData("name,size\na,1GiB\n\0\0\0\nc,3GiB\n", "2 volumes, 4 GiB")]
+    [InlineData("name,shard_size,backup_gb\na,100GiB,1\nb,200GiB,2\n", "2 volumes, 300 GiB")]
+    [InlineData("index,shard,store,node\na,0,10gb,n1\nb,0,100gb,n1\nc,0,300gb,n2\n", "2 volumes, 110 GiB")]
     public void Every_offered_command_works_and_one_is_right(string text, string sum)
     {
         var (exitCode, errors) = Run(text);

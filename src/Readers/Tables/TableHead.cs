@@ -48,7 +48,8 @@ internal sealed record TableHead(string[] Header, int HeaderLine, int DataLine, 
 
         // A dash stands for a column without a unit, and may be all that the line has.
         var hasOnlyDashes = below.Length > 1 && below.All(cell => cell.Trim('(', ')', '[', ']') is "" or "-" or "–" or "—");
-        return hasOnlyDashes || (given.Count > 0 && agree)
+        var isLineOfUnits = hasOnlyDashes || (given.Count > 0 && agree);
+        return isLineOfUnits
             ? head with { Header = [.. names], DataLine = head.DataLine + 1, Rows = [.. head.Rows.Skip(1)] }
             : head;
     }

@@ -8,7 +8,10 @@ internal sealed record VolumeColumns(int Size, int? Rate)
 
     private static readonly string[] _notSizeWords =
         ["avail", "available", "free", "id", "nr", "number", "minor", "port", "count", "replicas", "age", "pid", "vmid", "cpu", "cpus",
-         "docs", "shard", "ip", "uptime", "ram", "vram", "rss", "swap", "read", "reads", .. _writeWords, .. _rateWords];
+         "uptime", "ram", "vram", "rss", "swap", "read", "reads", .. _writeWords, .. _rateWords];
+
+    /// <summary>These count only as a whole name, because "shard_size" is a size.</summary>
+    private static readonly string[] _notSizeNames = ["docs", "shard", "ip"];
 
     private static readonly string[] _notRateWords =
         ["r", "rk", "rd", "read", "reads", "cpu", "processor", "mem", "memory",
@@ -36,7 +39,9 @@ internal sealed record VolumeColumns(int Size, int? Rate)
         }
 
         bool IsMemory(int column) => Regex.IsMatch(table.NameOf(column), "mem(?!ber)", RegexOptions.IgnoreCase);
-        int[] possible = [.. numbers.Where(column => !table.IsNamed(column, _notSizeWords) && !IsMemory(column))];
+        bool IsOther(int column) =>
+            table.IsNamed(column, _notSizeWords) || _notSizeNames.Contains(table.NameOf(column), StringComparer.OrdinalIgnoreCase);
+        int[] possible = [.. numbers.Where(column => !IsOther(column) && !IsMemory(column))];
         var named = Array.FindAll(possible, column => table.IsNamed(column, _sizeWords) || table.ByteUnitOf(column) is { PerS: null });
         if (named is [var only])
         {

@@ -100,22 +100,28 @@ internal sealed class VolumeList(LogTable table, VolumeRequest request, VolumeCo
         return RowRemarks.AskForRepeat(row.Line, ColumnChoice.Skip, ColumnChoice.Keep);
     }
 
-    /// <summary>A list with a row for each replica repeats a volume's name on several hosts. A server has only its own rows.</summary>
+    /// <summary>
+    /// A list with a row for each replica repeats a volume's name on several hosts. A list of shards always covers a whole cluster.
+    /// A server has only its own rows.
+    /// </summary>
     private Doubt? AskForHost()
     {
         int FirstNamed(params string[] names) => names.SelectMany(wanted => table.Columns.Where(column =>
             table.WordsOf(column) is [var word, .. var rest] && word == wanted && rest is [] or ["name" or "id"])).FirstOrDefault(-1);
         var host = FirstNamed("host", "hostname", "node", "server", "osd", "replica");
-        var name = FirstNamed("volume", "resource", "image", "pvc", "disk", "lv", "index", "name");
+        var name = FirstNamed("volume", "resource", "image", "pvc", "disk", "lv", "name");
         var taken = _rows.FindAll(row => row.Filter is null);
-        if (host < 0 || name < 0 || table.Choice.Repeats is not null || selection.Columns.Contains(host)
-            || !taken.GroupBy(row => row.Cells[name]).Any(same => same.DistinctBy(row => row.Cells[host]).Skip(1).Any()))
+        bool HasSeveralHosts(IEnumerable<VolumeRow> rows) => rows.DistinctBy(row => row.Cells[host]).Skip(1).Any();
+        bool IsOfCluster() => FirstNamed("shard") >= 0
+            ? HasSeveralHosts(taken)
+            : name >= 0 && taken.GroupBy(row => row.Cells[name]).Any(HasSeveralHosts);
+        if (host < 0 || table.Choice.Repeats is not null || selection.Columns.Contains(host) || !IsOfCluster())
         {
             return null;
         }
 
         var each = taken.CountBy(row => row.Cells[host]).OrderByDescending(rows => rows.Value).Select(rows => table.Only(host, rows.Key));
-        return Doubt.Ask(0, $"the same volumes are listed for more than one {table.Quote(host)}", each);
+        return Doubt.Ask(0, $"the list has the volumes of more than one {table.Quote(host)}", each);
     }
 
     private OrDoubt<ListedVolumes> ReadVolumes()
