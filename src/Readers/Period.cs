@@ -92,20 +92,29 @@ internal readonly record struct Period(double LengthS, int Order)
         }
     }
 
-    /// <summary>The doubt if the clocks of some zone changed during an outage.</summary>
+    /// <summary>The doubt if the clocks of some zone changed during an outage, or between two that would then be one.</summary>
     public static Doubt[] ClockChanges(List<Period> outages)
     {
-        var changes = outages.Index().Where(one => one.Item.Host >= 0)
-            .Select(one => (Place: one.Index, Zone: LocalTimes.Changing(one.Item.StartTicks, one.Item.EndTicks)))
+        var timed = outages.Index().Where(one => one.Item.Host >= 0).OrderBy(one => (one.Item.Host, one.Item.StartTicks)).ToList();
+        var during = timed.Select(one => (Place: one.Index, Zone: LocalTimes.Changing(one.Item.StartTicks, one.Item.EndTicks)))
             .Where(change => change.Zone is not null).ToList();
+        var between = timed.Zip(timed.Skip(1)).Where(pair => pair.First.Item.MayTouch(pair.Second.Item))
+            .Select(pair => (Place: pair.First.Index, Zone: LocalTimes.Changing(pair.First.Item.EndTicks, pair.Second.Item.StartTicks)))
+            .ToList();
+        var changes = during.Concat(between).OrderBy(change => change.Place).ToList();
         if (changes.Count == 0)
         {
             return [];
         }
 
+        // Joining two outages can change a length by far more than the hour.
+        Leeway? leeway = between.Count > 0 ? null : new(during.ConvertAll(change => change.Place), TimeSpan.SecondsPerHour);
         var doubt = LocalTimes.AskForChange(outages[changes[0].Place].Lines.First, changes.Select(change => change.Zone!).Distinct());
-        return [doubt with { Leeway = new(changes.ConvertAll(change => change.Place), TimeSpan.SecondsPerHour) }];
+        return [doubt with { Leeway = leeway }];
     }
+
+    /// <summary>Whether only the hour that the clocks skip lies between this outage and the next.</summary>
+    private bool MayTouch(Period next) => next.Host == Host && SpansClockChange(0, EndTicks, next.StartTicks);
 
     private bool Reaches(Period next) => next.StartTicks - EndTicks
         <= Math.Min(_mostGapTicks, _tolerance * Math.Min(EndTicks - StartTicks, next.EndTicks - next.StartTicks));

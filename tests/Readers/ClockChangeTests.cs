@@ -31,6 +31,19 @@ public sealed class ClockChangeTests : IDisposable
         Assert.Equal([ZoneText.Utc, "America/New_York", "Europe/Berlin"], zones);
     }
 
+    /// <summary>In Berlin, the two rows of host a are one outage of six hours.</summary>
+    [Theory]
+    [InlineData("")]
+    [InlineData("b,2026-03-29 01:55:00,2026-03-29 03:05:00\n")]
+    public void A_change_that_may_join_two_outages_is_asked_about(string otherHost)
+    {
+        const string Rows = "a,2026-03-28 23:00:00,2026-03-29 01:59:59\na,2026-03-29 03:00:00,2026-03-29 06:00:00\n";
+        var path = _files.Save($"host,start,end\n{Rows}{otherHost}");
+        var verdict = FileReader.ReadValues(path, new(), new(LogSubject.Outages), log => new("the longest", log.Values.Max()));
+        Assert.False(verdict.IsDecided);
+        Assert.Equal([3 * 3600, 6 * 3600], verdict.Question.Offers.Select(offer => offer.Answer.Numbers[0]));
+    }
+
     /// <summary>Returns the zones of all readings that were made, too.</summary>
     private (Verdict<ObservedValues> Verdict, List<string?> Zones) ReadLongest(double otherHours)
     {
