@@ -47,6 +47,7 @@ internal sealed class CheckVerb() : Verb("check", "walsweep check --protocols v2
         config.AddTo(command);
         command.SetAction(call =>
         {
+            using var interruption = new Interruption();
             var sweep = config.ReadWithoutSweep(call, CheckPlan.DefaultConfig);
             streams.Warn(sweep.Warnings);
             var hasOwnScenarios = call.GetValue(path) is not null || Array.Exists(config.ChangesIn(call), IsOfScenarios);
@@ -62,7 +63,7 @@ internal sealed class CheckVerb() : Verb("check", "walsweep check --protocols v2
                 Modes = call.GetValue(modes) is [_, ..] given ? given : plan.Modes,
             };
             Require(plan, call.GetValue(folder));
-            var result = Search(plan, SweepArguments.OrAllProcessors(call.GetValue(threads)), streams);
+            var result = Search(plan, SweepArguments.OrAllProcessors(call.GetValue(threads)), streams, interruption.Token);
             streams.Give(call.GetValue(json) ? [CheckJson.Text(result)] : CheckText.Lines(result, streams.Width));
             Write(result, call.GetValue(folder), streams);
             return ExitCodeOf(result, call.GetValue(strict), streams);
@@ -92,15 +93,14 @@ internal sealed class CheckVerb() : Verb("check", "walsweep check --protocols v2
         AnswerFolder.Require(folder, FilesOf(plan));
     }
 
-    private static CheckResult Search(CheckPlan plan, int threads, Streams streams)
+    private static CheckResult Search(CheckPlan plan, int threads, Streams streams, CancellationToken stop)
     {
-        using var interruption = new Interruption();
         using var awake = new Awake();
         try
         {
             return ProgressDisplay.Show(streams.Errors, streams.ErrorsAreTerminal, progress =>
             {
-                var judge = new SafetyJudge(plan, new() { MaxDegreeOfParallelism = threads, CancellationToken = interruption.Token })
+                var judge = new SafetyJudge(plan, new() { MaxDegreeOfParallelism = threads, CancellationToken = stop })
                 {
                     Progress = progress,
                     Announce = seconds => streams.Say(

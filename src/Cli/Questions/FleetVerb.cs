@@ -56,7 +56,7 @@ internal sealed class FleetVerb() : Verb(FleetSpec.Key, $"walsweep fleet {Shippe
             Give(study, streams);
             streams.Give(WholeYearCommand(study, config.WordIn(call), config.ChangesIn(call)));
             Write(study, root, call.GetValue(table), streams);
-            if (call.GetValue(open))
+            if (call.GetValue(open) && !stop.IsCancellationRequested)
             {
                 Browser.Open(Path.Combine(root, _page), streams);
             }
