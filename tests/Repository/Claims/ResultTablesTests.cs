@@ -59,6 +59,7 @@ public sealed class ResultTablesTests
         var rows = Array.ConvertAll(["v1_5", "v2", "advised", "kept", "v2_recommended"], RowOf);
         CheckTable("### On equal terms", headings, rows);
         AssertSays($"a mean of {rows[^1][2]}, and V2 with the advised retention in {rows[2][2]}", "README.md");
+        AssertSays($"needs {rows[^1][4]} of WAL or more, against V2's {rows[2][4]}", "README.md");
         var single = Run("['v2_recommended']", new ConfigChange("--set", "weather.outages", "1"));
         AssertSays($"V2 recommended takes {single["V2 recommended"][_time]:0} s");
     }
