@@ -38,8 +38,8 @@ internal sealed class WriteStops
     {
         [Durability.SyncQuorum] when MostReplicas == 1 => "With one replica, sync_quorum stalls writes for the whole outage.",
         [Durability.SyncAll] => $"Under sync_all, {_version.Label} stalls writes for the whole outage.",
-        [var mode] => $"{Spelling.Of(mode)} stalls writes in {NumberText.Percent(Share)} of the outages.",
-        _ => $"The durability mode stalls writes in {NumberText.Percent(Share)} of the outages.",
+        [var mode] => SayShare(Spelling.Of(mode)),
+        _ => SayShare("The durability mode"),
     };
 
     private double MostReplicas => _specs.Support(VolumeParameters.Replicas).Max;
@@ -79,6 +79,11 @@ internal sealed class WriteStops
 
         return outages == 0 ? 0 : (double)stopped / outages;
     }
+
+    /// <summary>The answer's table has a share of stalls too. It can be far smaller, so this says what each counts.</summary>
+    private string SayShare(string cause) =>
+        $"{cause} stalls writes for most of the outage in {NumberText.Percent(Share)} of all outages, short ones too. "
+        + $"The table has the share of all {SweepFindings.NounOf(_config)}s that stall writes for over 1\u00a0min.";
 }
 
 internal sealed record WriteStopStudy(SweepConfig Sweep) : IStudy<WriteStops?>
