@@ -9,7 +9,7 @@ namespace WalSweep.Tests.Slides;
 [Heavy]
 public sealed class StorySlideTests
 {
-    private const int _scenarios = 1000;
+    private const int _scenarios = 1000, _ofBoundaries = 4096;
 
     /// <summary>Writes often outrun the replay. V2 rebuilds those replicas, and V1.5 strands many.</summary>
     private static readonly Lazy<Swept> _rounds = new(() => Sweep("""
@@ -43,6 +43,8 @@ public sealed class StorySlideTests
 
     private static readonly Lazy<SweepFindings> _failover = new(() => ReportOf("failover", 4096).Findings);
 
+    private static readonly Lazy<SweepFindings> _boundaries = new(() => ReportOf("boundaries", _ofBoundaries).Findings);
+
     private static readonly ProtocolVersion _v15 = ProtocolVersion.V15, _v2 = ProtocolVersion.V2;
 
     [Fact]
@@ -68,8 +70,8 @@ public sealed class StorySlideTests
         static IEnumerable<string> RowsOf(SweepFindings findings) => new Scorecard(findings).Rows.Select(row => row.Name);
         string[] all =
         [
-            "no_rebuild", "not_recovered", "not_recovered_shared", "write_stall", "peak_wal", "no_rebuild_restart", "lost_writes",
-            "unavailable_s_mean", "without_writes_s_mean", "safe",
+            "no_rebuild", "not_recovered", "not_recovered_shared", "write_stall", "peak_wal", "write_stall_control_outage",
+            "no_rebuild_restart", "lost_writes", "unavailable_s_mean", "without_writes_s_mean", "safe",
         ];
         Assert.All([_rounds, _nvme, _wan], swept => Assert.Equal(all, RowsOf(swept.Value.Report.Findings)));
         Assert.Equal(all.Except(["not_recovered_shared"]), RowsOf(ReportOf("regions", 300, ConfigChange.OfVersions("v1,v1_5")).Findings));
@@ -79,13 +81,13 @@ public sealed class StorySlideTests
     [Fact]
     public void The_scorecard_of_boundaries_shows_the_costs_of_V2_beside_its_gains()
     {
-        const int Scenarios = 4096;
-        var findings = ReportOf("boundaries", Scenarios).Findings;
+        var findings = _boundaries.Value;
         var card = new Scorecard(findings).Rows.ToDictionary(row => row.Name);
         double Share(ProtocolVersion version, Func<Outcome, bool> has, params ConfigChange[] changes)
         {
             var config = ConfigReader.LoadChanged(ShippedConfigs.PathOf("boundaries"), changes);
-            return new VersionTrials(config, version, default).FinishRange(0, Scenarios).Average(trial => has(trial.Outcome) ? 1 : 0);
+            var trials = new VersionTrials(config, version, default).FinishRange(0, _ofBoundaries);
+            return trials.Average(trial => has(trial.Outcome) ? 1 : 0);
         }
 
         ConfigChange restart = new("--set", "weather", """{ "outages": 0, "primary_losses": 1, "primary_loss": "1min" }""");
@@ -102,10 +104,10 @@ public sealed class StorySlideTests
         string Ranks(string label) => string.Join(' ', table.Lines.Last(line => line.Label == label).Cells.Select(cell => cell.Rank));
         Assert.Equal(["V1", "V1.5", "V1.5 patched", "V2", "V2 recommended"], table.Columns);
         Assert.Equal("Worst Between Best Best Best", Ranks("loses writes"));
-        Assert.Equal(["no", "no", "yes", "no", "yes"], table.Lines[^1].Cells.Select(cell => cell.Text));
+        Assert.Equal(["found", "found", "not found", "found", "not found"], table.Lines[^1].Cells.Select(cell => cell.Text));
         MessageAssert.Fits(
-            "Against V1.5, V2 cuts lost writes from 3.… % to none unless a disk dies, "
-                + "but raises the time without a primary from … s to … min",
+            "Against V1.5, V2 cuts lost writes from 3.… % of failovers to none unless a disk dies. "
+                + "Mean downtime rises for reads (… s → … min), and falls for writes (… → … min)",
             section.Heading);
         MessageAssert.Has(
             "With … GiB of retention, V2 needs no rebuild in …. V1.5 reaches … with its best settings, and stalls less often: … against …",
@@ -114,7 +116,34 @@ public sealed class StorySlideTests
         var chase = ChaseSection.Of(findings)!.Slide!.Line;
         MessageAssert.Has($"other replicas too: {shared[3].Text} of all under V2, against {shared[1].Text} under V1.5.", chase);
         Assert.Equal("Worst Worst Between Between Best", Ranks("Primary restarts: no rebuild"));
+
+        // V1.5 strands 1.2 % and V2 1.0 %. That gap is not clear, but only one of them is the worst.
+        Assert.Equal("Worst Worst Between Between Best", Ranks("the same on a shared link"));
+        Assert.Equal("Worst Best Best Best Best", Ranks("stalls writes over a minute"));
     }
+
+    /// <summary>No control plane fails in this config. V1.5 ignores its lease, and every version with a safe failover obeys it.</summary>
+    [Fact]
+    public void The_scorecard_shows_who_stalls_while_the_control_plane_is_down()
+    {
+        var table = (ScoreTable)OutcomeSection.Of(_rounds.Value.Report.Findings)!.Slide!.Picture;
+        var cells = table.Lines.Single(line => line.Label == "Control plane down: stalls").Cells;
+        Assert.Equal(["V1.5", "V1.5 patched", "V2", "V2 recommended"], table.Columns);
+        Assert.Equal([new("none", Rank.Best), .. Enumerable.Repeat(new ScoreCell("100\u00a0%", Rank.Worst), 3)], cells);
+    }
+
+    [Fact]
+    public void The_last_slide_has_the_mean_peak_of_WAL_that_falls_beside_the_worst_that_rises()
+    {
+        var row = ((WordTable)ChangeSection.Of(_boundaries.Value)!.Slide!.Picture).Rows[^1];
+        MessageAssert.Fits("mean recovery … → … min; mean peak WAL 17 → … GiB", row[1]);
+        MessageAssert.Fits("worst peak WAL 1… → … GiB", row[2]);
+    }
+
+    [Fact]
+    public void The_slide_says_that_the_smallest_device_bounds_the_advised_retention() => MessageAssert.Has(
+        "We advise 17 GiB, because much more would fill the smallest WAL device (20 GiB).",
+        RetentionSection.Of(_boundaries.Value)!.Slide!.Line);
 
     [Fact]
     [Nightly]
@@ -135,7 +164,7 @@ public sealed class StorySlideTests
             """).Report.Findings;
         MessageAssert.Has("but raises stranded replicas on a shared link from none to", OutcomeSection.Of(findings)!.Heading);
         var row = ((WordTable)ChangeSection.Of(findings)!.Slide!.Picture).Rows[^1];
-        MessageAssert.Fits("Rebuild only if faster, not at … GiB|no retention to tune|…", string.Join('|', row));
+        MessageAssert.Fits("Rebuild only if faster, not at … GiB|mean peak WAL …|…", string.Join('|', row));
     }
 
     /// <summary>Here a few failovers wait very long for a second replica, so the median would hide most of the cost.</summary>
@@ -181,7 +210,8 @@ public sealed class StorySlideTests
             [("V1.5", Lost(_v15)), ("V1.5 with a lag limit", Lost(Variant.V15WithLagLimit)), ("V1.5 patched", 0), ("V2", 0)],
             ((HarmBars)slide.Picture).Bars.Skip(1).Select(bar => (bar.Label, bar.Share)));
         MessageAssert.Names(slide.Line, "2 April 2026", $"writes never resume in {neverResume}");
-        MessageAssert.Fits($"V1.5 loses writes in {NumberText.RarePercent(Lost(_v15))} of failovers during an outage; …", slide.Title);
+        var ofV15 = NumberText.RarePercent(Lost(_v15));
+        MessageAssert.Fits($"V1.5 loses writes in {ofV15} of 3,000 failovers during an outage; …", slide.Title);
         Assert.EndsWith("V2 loses none, unless a disk dies", slide.Title, StringComparison.Ordinal);
     }
 

@@ -90,6 +90,20 @@ internal static class NumberText
         return count.ToString(format, CultureInfo.InvariantCulture);
     }
 
+    /// <summary>Like <see cref="Count"/>, but whole millions are spelled out, as in "250 million".</summary>
+    internal static string SpokenCount(long count)
+    {
+        const long Million = 1_000_000;
+        return count % Million == 0 ? $"{Count(count / Million)}{_space}million" : Count(count);
+    }
+
+    /// <summary>A change between two formatted values. The first drops the unit that they share, as in "40 → 15 GiB".</summary>
+    internal static string FromTo(string before, string after) => (before.Split(_space), after.Split(_space)) switch
+    {
+        ([var number, var unit], [_, var otherUnit]) when unit == otherUnit && unit != "%" => $"{number} → {after}",
+        _ => $"{before} → {after}",
+    };
+
     /// <summary>A share 0…1 as a rounded percentage. Only exactly 0 and 1 become 0 % and 100 %.</summary>
     public static string Percent(double share)
     {

@@ -100,7 +100,7 @@ internal static class ChangeSection
         var otherLimits = findings.Limits!.SettingChanges.Count > 1 ? ", and raise limits" : "";
         var needsOwnLink = findings.Deciding?.StrandingOnSharedLink?.Version.Base == ProtocolVersion.V2;
         var first = needsOwnLink ? "Give rebuilds their own link. " : "";
-        return $"{first}Until these ship, retain {LimitText.ValueOf(retention)}{otherLimits}.";
+        return $"{first}For now, retain {LimitText.ValueOf(retention)}{otherLimits}.";
     }
 
     private static Row[] RowsOf(SweepFindings findings)
@@ -206,28 +206,24 @@ internal static class ChangeSection
             OnSlide: AgainstTuned(findings, after));
     }
 
-    /// <summary>The first clear gain in time or WAL, and every visible cost in them.</summary>
+    /// <summary>The clear gains in time and WAL, and the visible costs. The worst peak of WAL can rise while the mean falls.</summary>
     private static string[] AgainstTuned(SweepFindings findings, ExperimentResult recommended)
     {
         var (tuned, limit) = Tuned(findings);
-        string? gain = null;
-        List<string> costs = [];
-        foreach (var (measure, name) in new[] { (Measure.CompletedRecovery, "mean recovery"), (Measure.PeakWal, "peak WAL") })
+        bool IsGain(Measure measure) => tuned.IsWorseThan(recommended, measure);
+        bool IsCost(Measure measure) => recommended[measure] > tuned[measure] && recommended.TextOf(measure) != tuned.TextOf(measure);
+        static string Unbroken(string text) => text.Replace(' ', '\u00a0');
+        string? Say(Measure? measure, string name) =>
+            measure is null ? null : $"{Unbroken(name)} {Unbroken(NumberText.FromTo(tuned.TextOf(measure), recommended.TextOf(measure)))}";
+        string? SayAll(Predicate<Measure> applies)
         {
-            var (before, after) = (tuned.TextOf(measure), recommended.TextOf(measure));
-            var change = $"{name} {before}\u00a0→ {after}";
-            if (tuned.IsWorseThan(recommended, measure))
-            {
-                gain ??= change;
-            }
-            else if (recommended[measure] > tuned[measure] && before != after)
-            {
-                costs.Add(change);
-            }
+            var time = applies(Measure.CompletedRecovery) ? Measure.CompletedRecovery : null;
+            var wal = Array.Find([Measure.PeakWal, Measure.MeanPeakWal], applies);
+            string?[] changes = [Say(time, "mean recovery"), Say(wal, wal == Measure.PeakWal ? "worst peak WAL" : "mean peak WAL")];
+            return time is null && wal is null ? null : string.Join("; ", changes.OfType<string>());
         }
 
-        var cost = costs.Count > 0 ? string.Join("; ", costs) : "room for the missed WAL";
-        return [$"Rebuild only if faster{limit}", gain ?? "no retention to tune", cost];
+        return [$"Rebuild only if faster{limit}", SayAll(IsGain) ?? "no retention to tune", SayAll(IsCost) ?? "room for the missed WAL"];
     }
 
     private static string IfNeeded(OpenChoices choices, Change choice, string effect) =>

@@ -7,7 +7,7 @@ internal sealed class LimitSlide(SweepFindings findings, List<JudgedLimit> limit
 {
     internal const string Name = "limits", NotComparable = "not comparable";
 
-    private const double _labelPx = 166, _columnPx = 170;
+    private const double _columnPx = 170;
 
     private string Outages => $"{findings.Noun}s";
 
@@ -25,7 +25,6 @@ internal sealed class LimitSlide(SweepFindings findings, List<JudgedLimit> limit
         var table = new ScoreTable(limits.ConvertAll(limit => limit.Heading), lines)
         {
             Signs = ("gain", "cost"),
-            LabelPx = _labelPx,
             ColumnPx = _columnPx,
         };
         return new(Name, Title(), table, string.Join(' ', Notes()));
@@ -54,15 +53,8 @@ internal sealed class LimitSlide(SweepFindings findings, List<JudgedLimit> limit
             Impact.Worse => Rank.Worst,
             _ => Rank.Between,
         };
-        return new(FromTo(Side(cost.Without, cost.With), Side(cost.With, cost.Without)), rank);
+        return new(NumberText.FromTo(Side(cost.Without, cost.With), Side(cost.With, cost.Without)), rank);
     }
-
-    /// <summary>The first of two values drops the unit that they share, as in "40 → 15 GiB".</summary>
-    private static string FromTo(string before, string after) => (before.Split(UnitText.Space), after.Split(UnitText.Space)) switch
-    {
-        ([var number, var unit], [_, var otherUnit]) when unit == otherUnit && unit != "%" => $"{number} → {after}",
-        _ => $"{before} → {after}",
-    };
 
     private static bool IsRough(PairedCost cost) => cost is { IsUnsteady: true, Impact: not (Impact.Similar or Impact.NotComparable) };
 

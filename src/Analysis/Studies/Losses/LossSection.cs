@@ -83,7 +83,9 @@ internal static class LossSection
 
     private static string TitleOf(SweepFindings findings, List<ProtocolVersion> versions)
     {
-        var (main, all) = (findings.MainVersion, findings.SafetyTest is null ? $"of {findings.Noun}s" : "of failovers during an outage");
+        var main = findings.MainVersion;
+        var failovers = findings.SafetyTest?.CountsOf(main, VersionMeasure.ModesOf(findings)).Scenarios;
+        var all = failovers is { } count ? $"of {NumberText.Counted(count, "failover")} during an outage" : $"of {findings.Noun}s";
         string Share(ProtocolVersion version) => ShareText(ShareOf(findings, version));
         var losers = versions.FindAll(version => version != main && ShareOf(findings, version) > 0);
         var rival = losers.Find(version => version == ProtocolVersion.V15) ?? losers.MaxBy(version => ShareOf(findings, version));
@@ -133,7 +135,7 @@ internal static class LossSection
         return lost is { Count: > 0, Estimate.Value: var share } ? $"; there {main.Label} loses writes in {ShareText(share)}" : "";
     }
 
-    /// <summary>It comes close to a loss, and can be too rare for the sample of the other slides.</summary>
+    /// <summary>It comes close to a loss. It can be too rare for the sample of the bars, so it names its own scenarios.</summary>
     private static string SayTooFewCopies(SweepFindings findings)
     {
         var (main, older) = (findings.MainVersion, ProtocolVersion.V15);
@@ -146,7 +148,9 @@ internal static class LossSection
         var ofOlder = lines.Find(one => one.Version == older)?.Cases.Count ?? 0;
         var count = ofOlder > 0 ? NumberText.Count(ofOlder) : "none";
         var beside = main != older && findings.Versions.Contains(older) ? $", {older.Label} in {count}" : "";
-        return $" {main.Label} had too few durable copies in {NumberText.Counted(ofMain.Cases.Count, "scenario")}{beside}.";
+        var where = findings.SafetyTest is null ? "In the whole sweep" : "Without a failover";
+        var cases = $"{NumberText.Count(ofMain.Cases.Count)} of {NumberText.SpokenCount(ofMain.Scenarios)} {findings.Noun}s";
+        return $" {where}, {main.Label} had too few durable copies in {cases}{beside}.";
     }
 
     /// <summary>A version that promotes nobody loses nothing, so the bar comes with its cost, on the same scenarios.</summary>

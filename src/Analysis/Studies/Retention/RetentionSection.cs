@@ -114,17 +114,22 @@ internal static class RetentionSection
 
     private static string LineOf(AdvisedLimits limits, ExperimentResult chosen, ExperimentResult best)
     {
+        var (leastDeviceBytes, mostDeviceBytes) = limits.Config.Specs.For(limits.Version).Support(VolumeParameters.WalCapacityBytes);
+        var device = $"the {(leastDeviceBytes < mostDeviceBytes ? "smallest " : "")}WAL device ({NumberText.Bytes(leastDeviceBytes)})";
+        var isAdvised = limits.ChangesOf(V2Limit.Retention).Count > 0;
+        var isNearDevice = _leastReach * chosen.At > ChangeSet.MostOfDevice * leastDeviceBytes;
+        var isBoundByDevice = isAdvised && isNearDevice && chosen.At < leastDeviceBytes;
+        var isSlowerWithMore = Margins.IsLonger(best[Measure.CompletedRecovery], chosen[Measure.CompletedRecovery]);
+        var fitting = isBoundByDevice ? ", as far as it fits" : $", as far as it fits {device}";
         var others = OtherChanges(limits);
-        var remark = others.Count switch
-        {
-            1 => $" All points have {LimitText.SettingOf(others[0])}.",
-            > 1 => " The other limits are as advised.",
-            _ when Margins.IsLonger(best[Measure.CompletedRecovery], chosen[Measure.CompletedRecovery]) =>
-                $" With {SizeOf(best.At)}, it recovers more slowly.",
-            _ => "",
-        };
-        var deviceBytes = limits.Config.Specs.For(limits.Version).Support(VolumeParameters.WalCapacityBytes).Min;
-        var clipped = best.At > deviceBytes ? $", as far as it fits: the smallest WAL device has {NumberText.Bytes(deviceBytes)}" : "";
-        return $"{limits.Version.Label} keeps its retention on disk at all times{clipped}.{remark}";
+        string?[] sentences =
+        [
+            isBoundByDevice ? $"We advise {SizeOf(chosen.At)}, because much more would fill {device}." : null,
+            $"{limits.Version.Label} keeps its retention on disk at all times{(best.At > leastDeviceBytes ? fitting : "")}.",
+            isSlowerWithMore ? $"With {SizeOf(best.At)}, it recovers more slowly." : null,
+            others is [var only] ? $"All points have {LimitText.SettingOf(only)}." : null,
+            others.Count > 1 ? "The other limits are as advised." : null,
+        ];
+        return string.Join(' ', sentences.OfType<string>());
     }
 }

@@ -54,12 +54,24 @@ internal static class OutcomeSection
             .ThenByDescending(row => Math.Abs(row.Of(main).Value - row.Of(rival).Value))
             .ToList();
         string? Say(ScoreRow? row, string ofHarm, string ofGoodShare) => row is null ? null
-            : $"{(row.Measure!.IsMoreBetter ? ofGoodShare : ofHarm)} {row.Noun} from {row.TextOf(rival)} to {row.TextOf(main)}";
+            : $"{(row.Measure!.IsMoreBetter ? ofGoodShare : ofHarm)} {row.Noun} {SayChange(row, rival, main)}";
 
         var gaining = rows.Find(row => card.IsWorse(row, rival, main));
         var endsLosses = gaining?.Measure == Measure.Lost && gaining.Of(main).Value == 0;
         var gain = endsLosses ? $"{Say(gaining, "cuts", "lifts")}{SayExceptions(findings)}" : Say(gaining, "cuts", "lifts");
-        var cost = Say(rows.Find(row => card.IsWorse(row, main, rival)), "raises", "lowers");
+        var costing = rows.Find(row => card.IsWorse(row, main, rival));
+
+        // The two downtimes can move apart, and then the one that rises would mislead alone.
+        var downtimes = rows.FindAll(row => row.Measure == Measure.WithoutPrimary || row.Measure == Measure.WithoutWrites);
+        var falling = downtimes.Find(row => row != gaining && card.IsWorse(row, rival, main));
+        if (falling is not null && costing is not null && downtimes.Contains(costing))
+        {
+            var (rise, fall) = (SayDowntime(costing, rival, main), SayDowntime(falling, rival, main));
+            var downtime = gaining!.Whole == Scorecard.Failovers ? "Mean downtime" : "Mean failover downtime";
+            return $"Against {rival.Label}, {main.Label} {gain}. {downtime} rises {rise}, and falls {fall}";
+        }
+
+        var cost = Say(costing, "raises", "lowers");
         return (gain, cost) switch
         {
             (null, null) => $"{main.Label} and {rival.Label} differ clearly in none of these numbers",
@@ -69,12 +81,28 @@ internal static class OutcomeSection
         };
     }
 
+    /// <summary>Such as "from 3.3 % of failovers to none".</summary>
+    private static string SayChange(ScoreRow row, ProtocolVersion from, ProtocolVersion to)
+    {
+        var whole = row.Measure!.IsShare && row.Whole.Length > 0 ? $" of {row.Whole}" : "";
+        var (before, after) = (row.TextOf(from), row.TextOf(to));
+        var endsInNone = row.Of(to).Value == 0 && !row.Measure.IsMoreBetter;
+        return endsInNone ? $"from {before}{whole} to {after}" : $"from {before} to {after}{whole}";
+    }
+
+    /// <summary>Such as "for writes (13 → 10 min)". A volume without a primary serves no reads.</summary>
+    private static string SayDowntime(ScoreRow row, ProtocolVersion from, ProtocolVersion to)
+    {
+        var requests = row.Measure == Measure.WithoutPrimary ? "reads" : "writes";
+        return $"for {requests} ({NumberText.FromTo(row.TextOf(from), row.TextOf(to))})";
+    }
+
     /// <summary>"None" must not read as "safe" if the search for faults found a loss.</summary>
     private static string SayExceptions(SweepFindings findings) => findings.Keeps(findings.MainVersion, Promise.Lost) switch
     {
         Kept.Yes => "",
         Kept.UnlessDiskDies => " unless a disk dies",
-        _ => " in these failovers",
+        _ => " in this sample",
     };
 
     private static string LineOf(SweepFindings findings)
@@ -141,6 +169,8 @@ internal static class OutcomeSection
         }
 
         var scores = findings.Scores;
+        yield return $"The control plane is down for {NumberText.Duration(scores.ControlOutageS)}, with no other fault. "
+            + "A primary that obeys its lease stops serving when nobody renews it.";
         yield return $"The primary's restart is a crash of {NumberText.Duration(scores.RestartS)}, with no other fault.";
         if (findings.Patched is not null)
         {
@@ -153,7 +183,7 @@ internal static class OutcomeSection
                     select $"{NumberText.RarePercent(share)} under {column.Key.Label}";
         var forGood = stuck.Any() ? $" A volume stays without a primary for good in {DisplayText.Listed(stuck)}." : "";
         yield return $"Failovers are under {VersionMeasure.ModesText(findings)}. Their means leave out endless trials.{forGood}";
-        yield return "\"Safe\" means that neither these failovers nor the search of \"Is it safe?\" lost an acknowledged write.";
+        yield return "\"Not found\" means that neither these failovers nor the search of \"Is it safe?\" lost an acknowledged write.";
     }
 
     private static ReportTable FileOf(Scorecard card, List<ProtocolVersion> versions)

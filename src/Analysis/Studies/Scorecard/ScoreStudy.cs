@@ -11,6 +11,9 @@ internal sealed record ScoreStudy(SweepFindings Findings) : IStudy<Scores>
     /// <summary>A restart lasts at least this long, and at least two leases, so that every version has replaced the primary.</summary>
     private const double _leastRestartS = 60, _leasesPerRestart = 2;
 
+    /// <summary>The control plane is down this long beyond the longest lease, so that a primary that needs one clearly stalls.</summary>
+    private const double _downBeyondLeaseS = 290;
+
     private SpaceSpecs Specs => Findings.Config.Specs;
 
     public Scores Run(Lab lab)
@@ -19,14 +22,18 @@ internal sealed record ScoreStudy(SweepFindings Findings) : IStudy<Scores>
         var leaseS = versions.Max(version => Specs.For(version).Support(RecoveryParameters.LeaseTimeout).Max);
         var restartS = Math.Min(Math.Max(_leastRestartS, _leasesPerRestart * leaseS), Outage.Max);
         var restarts = RestartsOf(restartS);
+        var controlOutageS = leaseS + _downBeyondLeaseS;
+        var controlOutages = ControlOutagesOf(controlOutageS);
         VersionScores ScoresOf(ProtocolVersion version)
         {
             var inFailovers = lab.ResultOf(version, Findings.Failovers);
-            return new(OnSharedLink(version, lab), RunIfValid(version, restarts, lab), inFailovers, KeepsWrites(version, inFailovers, lab));
+            var withoutControlPlane = RunIfValid(version, controlOutages, Measure.WriteStall, lab);
+            var afterRestart = RunIfValid(version, restarts, Measure.NoRebuild, lab);
+            return new(OnSharedLink(version, lab), withoutControlPlane, afterRestart, inFailovers, KeepsWrites(version, inFailovers, lab));
         }
 
         var scores = lab.Map(versions, ScoresOf);
-        return new(versions.Zip(scores).ToDictionary(), restartS);
+        return new(versions.Zip(scores).ToDictionary(), controlOutageS, restartS);
     }
 
     /// <summary>The sample's clusters, with no fault but a crash of the primary.</summary>
@@ -35,13 +42,28 @@ internal sealed record ScoreStudy(SweepFindings Findings) : IStudy<Scores>
         var weather = WeatherParameters.All.ToDictionary(key => key, key => key.Default);
         weather[Outage] = new ConstantSpec(restartS);
         weather[RestartProbability] = new ConstantSpec(1);
-        var sample = Findings.First;
-        return sample with { Config = sample.Config.With(PrimaryOutage.Of(Specs.With(weather)), sample.Config.Durability) };
+        return SampleWith(PrimaryOutage.Of(Specs.With(weather)));
     }
 
-    private static ExperimentResult RunIfValid(ProtocolVersion version, ScenarioSet scenarios, Lab lab) =>
+    /// <summary>The sample's clusters, with no fault but an outage of the control plane.</summary>
+    private ScenarioSet ControlOutagesOf(double downS)
+    {
+        var weather = WeatherParameters.All.ToDictionary(key => key, key => key.Default);
+        weather[Outages] = new ConstantSpec(0);
+        weather[ControlOutageProbability] = new ConstantSpec(1);
+        weather[ControlOutage] = new ConstantSpec(downS);
+        return SampleWith(Specs.With(weather));
+    }
+
+    private ScenarioSet SampleWith(SpaceSpecs specs)
+    {
+        var sample = Findings.First;
+        return sample with { Config = sample.Config.With(specs, sample.Config.Durability) };
+    }
+
+    private static ExperimentResult RunIfValid(ProtocolVersion version, ScenarioSet scenarios, Measure measure, Lab lab) =>
         scenarios.Config.CanRepeat(version) && SpaceRules.Check(scenarios.Config.Specs.For(version)).Count == 0
-            ? lab.Get(new Experiment(version, scenarios, [Measure.NoRebuild]))
+            ? lab.Get(new Experiment(version, scenarios, [measure]))
             : ExperimentResult.Empty;
 
     private ExperimentResult? OnSharedLink(ProtocolVersion version, Lab lab)

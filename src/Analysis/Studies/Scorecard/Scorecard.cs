@@ -20,10 +20,13 @@ internal readonly record struct Score(double Value, bool IsOfWholeSweep = false)
 /// <param name="Of">Its number for a column.</param>
 internal sealed record ScoreRow(string Name, string Group, string Label, string Noun, Measure? Measure, Func<ProtocolVersion, Score> Of)
 {
+    /// <summary>What its share is a share of, such as "failovers".</summary>
+    internal string Whole { get; init; } = "";
+
     internal string TextOf(ProtocolVersion version) => (Of(version), Measure) switch
     {
         ({ Value: double.NaN }, null) => "undecided",
-        (var kept, null) => kept.Value == 0 ? "yes" : "no",
+        (var kept, null) => kept.Value == 0 ? "not found" : "found",
         (var score, { } measure) => measure.Text(score.Value) + (score.IsOfWholeSweep ? "†" : ""),
     };
 }
@@ -31,7 +34,10 @@ internal sealed record ScoreRow(string Name, string Group, string Label, string 
 /// <summary>The same rows for every sweep, whoever wins. So no rule can leave out a cost.</summary>
 internal sealed class Scorecard(SweepFindings findings)
 {
-    internal const string SharedLinkRow = "not_recovered_shared";
+    internal const string SharedLinkRow = "not_recovered_shared", Failovers = "failovers";
+
+    /// <summary>A number this close to the best or the worst shares its mark. Otherwise 1021 GiB would get a cross, but not 1015.</summary>
+    private const double _near = 0.1;
 
     /// <summary>In the order of the picture.</summary>
     internal List<ScoreRow> Rows => field ??= [.. ListRows()];
@@ -54,15 +60,25 @@ internal sealed class Scorecard(SweepFindings findings)
         };
     }
 
-    /// <summary>A cell is the best if no column is clearly better, and one is clearly worse. The worst is the other way round.</summary>
+    /// <summary>The best clearly beats another, is clearly beaten by none, and is near the lowest. The worst is the opposite.</summary>
+    private Rank RankOf(ScoreRow row, ProtocolVersion version, List<ProtocolVersion> among)
+    {
+        var beatsOne = among.Exists(other => IsWorse(row, other, version));
+        var isBeaten = among.Exists(other => IsWorse(row, version, other));
+        var own = row.Of(version).Value;
+        var isNearLowest = !among.Exists(other => own > (1 + _near) * row.Of(other).Value);
+        var isNearHighest = !among.Exists(other => row.Of(other).Value > (1 + _near) * own);
+        return (beatsOne, isBeaten) switch
+        {
+            (true, false) when isNearLowest => Rank.Best,
+            (false, true) when isNearHighest => Rank.Worst,
+            _ => Rank.Between,
+        };
+    }
+
     internal ScoreTable PictureOf(List<ProtocolVersion> versions)
     {
-        ScoreCell CellOf(ScoreRow row, ProtocolVersion version)
-        {
-            var beatsOne = versions.Exists(other => IsWorse(row, other, version));
-            var isBeaten = versions.Exists(other => IsWorse(row, version, other));
-            return new(row.TextOf(version), beatsOne == isBeaten ? Rank.Between : beatsOne ? Rank.Best : Rank.Worst);
-        }
+        ScoreCell CellOf(ScoreRow row, ProtocolVersion version) => new(row.TextOf(version), RankOf(row, version, versions));
 
         List<ScoreLine> lines = [];
         foreach (var row in Rows)
@@ -76,7 +92,7 @@ internal sealed class Scorecard(SweepFindings findings)
             lines.Add(new(row.Label, IsHeading: !isInGroup, versions.ConvertAll(one => CellOf(row, one))));
         }
 
-        return new(versions.ConvertAll(version => version.Label), lines);
+        return new(versions.ConvertAll(version => version.Label), lines) { LegendNote = $"(within {NumberText.Percent(_near)})" };
     }
 
     private IEnumerable<ScoreRow> ListRows()
@@ -86,8 +102,9 @@ internal sealed class Scorecard(SweepFindings findings)
         var swept = !hasFailovers ? "A replica drops out" : hasOutages ? "Outages and failovers" : "The primary fails";
         var rebuilds = findings.RebuildMeasure;
         var label = rebuilds == Measure.NoRebuild ? "needs no rebuild" : "catches up";
+        var scenarios = $"{findings.Noun}s";
         ScoreRow Swept(Measure measure, string name, string noun) =>
-            new(measure.Key, swept, name, noun, measure, one => InSweep(measure, one));
+            new(measure.Key, swept, name, noun, measure, one => InSweep(measure, one)) { Whole = scenarios };
 
         yield return Swept(rebuilds, label, rebuilds == Measure.NoRebuild ? "recoveries without a rebuild" : "catch-ups");
         yield return Swept(Measure.NotRecovered, "never recovers", "stranded replicas");
@@ -95,11 +112,17 @@ internal sealed class Scorecard(SweepFindings findings)
         {
             yield return new(
                 SharedLinkRow, swept, "the same on a shared link", "stranded replicas on a shared link", Measure.NotRecovered,
-                OnSharedLink);
+                OnSharedLink)
+            { Whole = scenarios };
         }
 
         yield return Swept(Measure.WriteStall, "stalls writes over a minute", "write stalls");
         yield return Swept(Measure.PeakWal, $"{Measure.PeakWal.Heading}, at worst", Measure.PeakWal.Heading);
+
+        // The rules decide this row, not the config. In a title it would be the main cost of nearly every sweep.
+        yield return new(
+            "write_stall_control_outage", Group: "", "Control plane down: stalls", Noun: "", Measure.WriteStall,
+            version => In(version, scores => scores.WithoutControlPlane, Measure.WriteStall));
         yield return new(
             "no_rebuild_restart", Group: "", "Primary restarts: no rebuild", "restarts without a rebuild", Measure.NoRebuild,
             version => In(version, scores => scores.AfterRestart, Measure.NoRebuild));
@@ -108,16 +131,17 @@ internal sealed class Scorecard(SweepFindings findings)
         Score InFailovers(ProtocolVersion version, Measure measure) => In(version, scores => scores.InFailovers, measure);
         yield return new(
             Measure.Lost.Key, failing, "loses writes", "lost writes", Measure.Lost,
-            version => hasFailovers ? InSweep(Measure.Lost, version) : InFailovers(version, Measure.Lost));
+            version => hasFailovers ? InSweep(Measure.Lost, version) : InFailovers(version, Measure.Lost))
+        { Whole = hasFailovers ? scenarios : Failovers };
         yield return new(
-            Measure.WithoutPrimary.Key, failing, "no primary, on average", "the time without a primary", Measure.WithoutPrimary,
+            Measure.WithoutPrimary.Key, failing, "no primary or reads, mean", "the time without a primary", Measure.WithoutPrimary,
             version => InFailovers(version, Measure.WithoutPrimary));
 
         // A primary that is promoted early may be unable to commit, so the row above is not the downtime.
         yield return new(
-            Measure.WithoutWrites.Key, failing, "no writes, on average", "write downtime in a failover", Measure.WithoutWrites,
+            Measure.WithoutWrites.Key, failing, "no writes, mean", "write downtime in a failover", Measure.WithoutWrites,
             version => InFailovers(version, Measure.WithoutWrites));
-        yield return new("safe", Group: "", "Safe in our search, if a disk dies", Noun: "", Measure: null, Unsafe);
+        yield return new("safe", Group: "", "A disk dies: lost writes", Noun: "", Measure: null, Unsafe);
     }
 
     private Score InSweep(Measure measure, ProtocolVersion version)

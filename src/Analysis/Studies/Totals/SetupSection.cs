@@ -42,7 +42,8 @@ internal static class SetupSection
         var noun = findings.Scenarios == 1 ? findings.Noun : $"{findings.Noun}s";
         var compared = findings.Deciding?.Scenarios.Count ?? findings.Scenarios;
         var sample = compared < findings.Scenarios ? $"; comparisons use {NumberText.Count(compared)}" : "";
-        var line = $"{Spoken(findings.Scenarios)} {noun}{sample}. Assumed ranges. Config {config.Name}, seed {config.Seed}.";
+        var count = NumberText.SpokenCount(findings.Scenarios);
+        var line = $"{count} {noun}{sample}. Assumed ranges. Config {config.Name}, seed {config.Seed}.";
         return ReportSection.Of(Id, new(Id, TitleOf(findings, limits), new WordTable([], rows), line)) with
         {
             Remarks = ["Every version gets the same scenarios.", $"{ConfigLock.FileName} in the results folder has every parameter."],
@@ -88,12 +89,6 @@ internal static class SetupSection
         var (least, most) = specs.Support(WeatherParameters.CorrelatedProbability);
         var canHitSeveral = specs.Support(VolumeParameters.Replicas).Max > 1 && specs.Support(WeatherParameters.Outages).Max > 0;
         return canHitSeveral && most > 0 ? $"; {(least < most ? "up to " : "")}{NumberText.Percent(most)} hit all replicas" : "";
-    }
-
-    private static string Spoken(long count)
-    {
-        const long Million = 1_000_000;
-        return count % Million == 0 ? $"{NumberText.Count(count / Million)}\u00a0million" : NumberText.Count(count);
     }
 
     private static string SayReplicas(SpaceSpecs specs)

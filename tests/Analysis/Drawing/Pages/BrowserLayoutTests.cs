@@ -47,6 +47,7 @@ public sealed class BrowserLayoutTests(Browser browser) : IClassFixture<Browser>
                 + "next.setAttribute('x', one.getBBox().x + one.getBBox().width)"),
             ("clipped", $"{Label}.setAttribute('x', 1260)"),
             ("clipped", "Object.assign(document.querySelector('h1').style, { overflow: 'hidden', height: '10px' })"),
+            ("covered", "[...document.querySelectorAll('#outcomes-figure .deck-strong')].at(-1).append(' and many more words')"),
             ("overflow", "document.querySelector('h1').style.width = '2000px'"),
             ("large card", "tip.style.width = '5rem'"),
             ("card outside", "tip.style.marginLeft = '-1280px'"),
@@ -61,13 +62,27 @@ public sealed class BrowserLayoutTests(Browser browser) : IClassFixture<Browser>
         }
     }
 
-    private async Task<List<string>> FaultsAsync(string path)
+    /// <summary>DejaVu Sans is the widest font of the page's list. Linux distributions install it with Chromium.</summary>
+    [BrowserFact]
+    public async Task Every_label_has_room_in_the_widest_font()
+    {
+        using var report = new SweptPage();
+        Assert.Empty(await FaultsAsync(report.Path, font: "'DejaVu Sans'"));
+    }
+
+    private async Task<List<string>> FaultsAsync(string path, string? font = null)
     {
         List<string> faults = [];
         foreach (var widthPx in (int[])[1280, 390])
         {
             await using var opened = await browser.OpenAsync(path);
             await opened.Page.SetViewportSizeAsync(widthPx, 800);
+            if (font is not null)
+            {
+                const string SetFont = "font => document.querySelectorAll('body, svg').forEach(one => { one.style.fontFamily = font; })";
+                await opened.Page.EvaluateAsync(SetFont, font);
+            }
+
             var folded = await PageLayout.FaultsAsync(opened);
             await opened.UnfoldAsync();
             const string Cut = "() => [...document.querySelectorAll(':is(#measures, #promises, #build) .scroll')]"

@@ -3,7 +3,7 @@ namespace WalSweep.Tests.Analysis.Pages;
 /// <summary>Measures an open page, and describes each fault of its layout.</summary>
 internal static class PageLayout
 {
-    /// <summary>Labels that overlap or touch, text that is clipped or cut short, and a page that is wider than its window.</summary>
+    /// <summary>Labels that overlap or touch, text that is clipped, covered or cut short, and a page wider than its window.</summary>
     internal static async Task<string[]> FaultsAsync(OpenPage opened) => await opened.Page.EvaluateAsync<string[]>("""
         () => {
           scrollTo(0, 0);
@@ -31,6 +31,15 @@ internal static class PageLayout
               if (!scrolls && (box.left < room.left - 1 || box.right > room.right + 1 || box.top < room.top - 1
                   || box.bottom > room.bottom + 1) || svg && node.data.endsWith("…")) {
                 faults.push(`clipped: ${name}`);
+              }
+              // A cell's tint is drawn after the label to its left, and would hide the end of a long one.
+              const hides = tint => {
+                const over = tint.getBoundingClientRect(), middle = (box.top + box.bottom) / 2;
+                const isLater = parent.compareDocumentPosition(tint) & Node.DOCUMENT_POSITION_FOLLOWING;
+                return isLater && over.left < box.right && box.left < over.right && over.top < middle && middle < over.bottom;
+              };
+              if (svg && [...svg.querySelectorAll(".deck-best, .deck-worst")].some(hides)) {
+                faults.push(`covered: ${name}`);
               }
               // The upright box of a slanted name says little. ClusterMapTests and RegionSlideTests keep those apart.
               if (parent.matches(".edge-name, [transform^=matrix]:not([transform^='matrix(0 '], [transform^='matrix(1 '])")) {

@@ -19,14 +19,15 @@ internal sealed record ScoreLine(string Label, bool IsHeading, List<ScoreCell> C
 /// <summary>A table in which good and bad cells get a tint and a sign. Columns that do not fit go below.</summary>
 internal sealed record ScoreTable(List<string> Columns, List<ScoreLine> Lines) : IPicture
 {
-    private const double _narrowColumnPx = 72, _indentPx = 12, _rowPx = 19, _pageRowPx = 25;
+    private const double _narrowColumnPx = 72, _indentPx = 12, _afterLabelPx = 8, _rowPx = 18, _pageRowPx = 25;
     private const double _signPx = 4, _gapPx = 2;
     private const int _headingLines = 2;
 
     /// <summary>What the tick and the cross mean.</summary>
     internal (string Best, string Worst) Signs { get; init; } = ("best", "worst");
 
-    internal double LabelPx { get; init; } = 240;
+    /// <summary>What the legend says after the signs; empty for nothing.</summary>
+    internal string LegendNote { get; init; } = "";
 
     /// <summary>The least width of a column, except on a phone. A longer text widens all columns.</summary>
     internal double ColumnPx { get; init; } = 96;
@@ -34,6 +35,9 @@ internal sealed record ScoreTable(List<string> Columns, List<ScoreLine> Lines) :
     public double LeastWidthPx => LabelPx + (Math.Max(ColumnPx, WidestCellPx(DeckStyles.Plain)) * Columns.Count);
 
     public string Description => string.Join(' ', Lines.Select(Describe));
+
+    /// <summary>The room for the widest label that has cells beside it.</summary>
+    private double LabelPx => _afterLabelPx + Lines.Where(line => line.Cells.Count > 0).Max(LabelWidthPx);
 
     public double Draw(ICanvas canvas, Room room)
     {
@@ -52,6 +56,9 @@ internal sealed record ScoreTable(List<string> Columns, List<ScoreLine> Lines) :
 
         return y;
     }
+
+    private static double LabelWidthPx(ScoreLine line) =>
+        line.IsHeading ? DeckStyles.Strong.WidthPx(line.Label) : _indentPx + DeckStyles.Plain.WidthPx(line.Label);
 
     private static void DrawSign(ICanvas canvas, Rank rank, PointPx at)
     {
@@ -84,7 +91,7 @@ internal sealed record ScoreTable(List<string> Columns, List<ScoreLine> Lines) :
         var (plain, strong) = room.IsNarrow ? (TextStyle.Detail, TextStyle.Strong) : (DeckStyles.Plain, DeckStyles.Strong);
         BoxPx CellAt(int column, double topPx) => first with { X = first.X + ((column - columns[0]) * first.Width), Y = topPx };
         var y = DrawLegend(canvas, room with { Y = first.Y }, plain);
-        var freeUpToPx = double.PositiveInfinity;
+        var freeUpToPx = room.Right;
         foreach (var column in columns.Reverse())
         {
             // A single word such as "recommended" may take a little of its neighbours' room, and push the left one aside.
@@ -126,6 +133,11 @@ internal sealed record ScoreTable(List<string> Columns, List<ScoreLine> Lines) :
             DrawSign(canvas, rank, new(x, y));
             style.In(Theme.Muted).Draw(canvas, new(x + (2 * _signPx), y), word);
             x += style.WidthPx(word) + (2 * _indentPx);
+        }
+
+        if (LegendNote.Length > 0)
+        {
+            style.In(Theme.Muted).Draw(canvas, new(x - (2 * _signPx), y), LegendNote);
         }
 
         return room.Y + (DeckStyles.LinePx * (_headingLines + (room.IsNarrow ? 1 : 0)));

@@ -4,7 +4,7 @@ namespace WalSweep.Analysis.Charts;
 internal sealed record WordTable(string[] Headings, List<string[]> Rows) : IPicture
 {
     private const double _gapPx = 14, _leastPaddingPx = 6, _mostPaddingPx = 30;
-    private const int _mostLines = 3;
+    private const int _mostLines = 4;
 
     /// <summary>Without headings, the values start here, so that they stay near their names.</summary>
     private const double _nameShare = 0.16;
