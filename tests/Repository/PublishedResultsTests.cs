@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using WalSweep.Tests.Slides;
 using WalSweep.Tests.Sweep.Running;
 
 namespace WalSweep.Tests.Repository;
@@ -89,6 +90,25 @@ public sealed class PublishedResultsTests
             $"none in {Share("v2", "no_rebuild_restart")} of the scenarios, and V1.5 in {Share("v1_5", "no_rebuild_restart")}",
         ];
         Assert.All(sentences, sentence => AssertSays("README.md", sentence));
+    }
+
+    [Fact]
+    public void The_published_curves_have_their_points_in_a_file()
+    {
+        var points = Table("v2-chart-points.csv");
+        double ValueAt(string chart, string measure, string line, double x) => Number(points.Single(point =>
+            (point["chart"], point["measure"], point["line"]) == (chart, measure, line) && Number(point["x"]) == x)["value"]);
+
+        var noRebuild = ValueAt("retention_bytes", "no_rebuild", "v2", 17L << 30);
+        var withBestRetentionS = ValueAt("break_even", "compared_s_mean", "retention_bytes", 64L << 30);
+        var atBreakEvenS = ValueAt("break_even", "compared_s_mean", "break_even_factor", 1);
+        string[] labels =
+        [
+            $"17 GiB: {NumberText.Percent(noRebuild)}", $"best, at 64 GiB: {NumberText.Duration(withBestRetentionS)}",
+            $"rebuild only if faster: {NumberText.Duration(atBreakEvenS)}",
+        ];
+        var deck = string.Concat(ReviewTests.PagesOf(File.ReadAllBytes(Golden.PathOf($"{Folder}/review.pdf"))));
+        MessageAssert.Names(deck, Array.ConvertAll(labels, ReviewTests.Packed));
     }
 
     private static void AssertSays(string page, FormattableString text) =>
