@@ -1,4 +1,3 @@
-using WalSweep.Readers;
 using WalSweep.Tests.Readers.Generated;
 
 namespace WalSweep.Tests.Readers;
