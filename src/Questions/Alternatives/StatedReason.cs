@@ -3,8 +3,8 @@ using WalSweep.Analysis.Counting;
 namespace WalSweep.Questions.Alternatives;
 
 /// <summary>
-/// Puts a row's commonest reason into words. Two stored reasons each cover two causes, which different settings cure. Rows do not say
-/// which it was, so the first scenarios run again.
+/// Puts a row's commonest reason into words. Three stored reasons each cover two causes, which different settings cure. Rows do not
+/// say which it was, so the first scenarios run again.
 /// </summary>
 internal static class StatedReason
 {
@@ -24,6 +24,7 @@ internal static class StatedReason
             Cause.NotRetained when version.ReservesToBreakEven && IsUsually(watch => watch.ChoseCopy == true) =>
                 CauseWords.Briefly(Cause.CopyingFaster),
             Cause.ReservationRefused when IsUsually(watch => watch.CopyExceedsDevice) => "the copy's WAL does not fit the device",
+            Cause.StaleAddress when IsUsually(watch => watch.DecidingCause == Cause.NotRetained) => CauseWords.Briefly(Cause.NotRetained),
             _ => CauseWords.Briefly(reason.Value),
         };
     }
@@ -45,6 +46,7 @@ internal static class StatedReason
             if (outcome.Reason == reason)
             {
                 cases++;
+                watch.DecidingCause = DecidingCause.Of(version, in scenario, outcome.Reason).Cause;
                 withCause += hasCause(watch) ? 1 : 0;
             }
         }
@@ -65,6 +67,9 @@ internal static class StatedReason
 
         /// <summary>Whether the latest copy was refused, and would have needed more WAL than the device holds.</summary>
         public bool CopyExceedsDevice { get; private set; }
+
+        /// <summary>It is set after the trial.</summary>
+        public Cause DecidingCause { get; set; }
 
         public void OnAbsence(in TrialState state, int node, in AbsenceView view, double reservedEntries)
         {

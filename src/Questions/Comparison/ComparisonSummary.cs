@@ -1,4 +1,5 @@
 using WalSweep.Questions.Timeline;
+using WalSweep.Sweep.Replay;
 using WalSweep.Sweep.Rows;
 using WalSweep.Sweep.Scenarios;
 
@@ -66,7 +67,7 @@ internal static class ComparisonSummary
 
     /// <summary>What happened, in a few sentences.</summary>
     internal static List<string> Story(ScenarioComparison comparison) => TrialStory.For(
-        [.. comparison.Results.Select(result => (result.Version.Label, result.Row))], comparison.Scenario.Parameters.Durability,
+        ScriptReplay.Of(comparison.Scenario), [.. comparison.Results.Select(result => (result.Version, result.Row))],
         Absent([.. comparison.Scenario.Timeline]));
 
     /// <summary>The nodes that are down or cut off after the last fault.</summary>

@@ -25,7 +25,7 @@ internal sealed record TimelineContent(
         return new TimelineContent(
             $"{source.Heading} {trace.Protocol.Name}".Replace(' ', '-').Replace('_', '-'),
             $"{source.Heading} under {trace.Protocol.Label}: {source.Title}",
-            TimelineWords.Ending(row, trace.End.TimeS),
+            TimelineWords.Ending(row, ReplayCause.Of(source, trace.Protocol, row).Cause, trace.End.TimeS),
             [0, .. trace.Events.Select(one => one.After.TimeS), trace.End.TimeS],
             [.. trace.Events.Where(one => one.Kind == EventKind.Fault).Select(one => one.After.TimeS).Distinct()],
             TimelineBands.Lanes(source, trace, notes),

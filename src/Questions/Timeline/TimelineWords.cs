@@ -117,7 +117,7 @@ internal static class TimelineWords
     internal static string Seconds(double timeS) => timeS.ToString("0.####", CultureInfo.InvariantCulture);
 
     /// <summary>The outcome in one line, such as "Caught up in 2.1258 s. The trial ended at 5.1258 s (completed)."</summary>
-    internal static string Ending(TrialRow row, double endS)
+    internal static string Ending(TrialRow row, Cause reason, double endS)
     {
         var recoveryS = row[RowColumns.RecoveryS];
         var outcome = OutcomeKinds.Of(row);
@@ -126,8 +126,7 @@ internal static class TimelineWords
         var inTime = double.IsNaN(recoveryS) ? ""
             : outcome == OutcomeKind.NotRecovered ? $"; the first replica was back after {Seconds(recoveryS)} s"
             : $" in {Seconds(recoveryS)} s";
-        var reason = row.Text(RowColumns.Reason);
-        var why = reason == Spelling.Of(Cause.Recovered) ? "" : $" ({reason})";
+        var why = reason == Cause.Recovered ? "" : $" ({Spelling.Of(reason)})";
         return $"{DisplayText.Capital(OutcomeKinds.Label(outcome))}{inTime}{why}. "
             + $"The trial ended at {WithUnit(endS)} ({row.Text(RowColumns.Ended)}).{Failover(row)}";
     }

@@ -17,16 +17,17 @@ internal static class TrialStory
 
     /// <summary>The story of a scenario that is replayed.</summary>
     internal static List<string> For(ReplaySource source, IEnumerable<ProtocolVersion> versions) =>
-        For([.. versions.Select(version => (version.Label, source.Row(version)))], source.Parameters.Durability);
+        For(source, [.. versions.Select(version => (version, source.Row(version)))], absent: null);
 
-    /// <param name="trials">The scenario under each version.</param>
-    /// <param name="mode">Its durability mode, if the caller knows it.</param>
+    /// <param name="source">The scenario.</param>
+    /// <param name="rows">Its row under each version.</param>
     /// <param name="absent">
     /// The nodes that are down or cut off after its last fault; null if that is not known. A row cannot tell them from slow ones.
     /// </param>
     internal static List<string> For(
-        IReadOnlyList<(string Label, TrialRow Row)> trials, Durability? mode = null, IReadOnlyList<int>? absent = null)
+        ReplaySource source, IReadOnlyList<(ProtocolVersion Version, TrialRow Row)> rows, IReadOnlyList<int>? absent)
     {
+        List<(string Label, TrialRow Row)> trials = [.. rows.Select(one => (one.Version.Label, one.Row))];
         List<string> story = [];
         void AddSentence(string start, List<string> clauses)
         {
@@ -38,8 +39,7 @@ internal static class TrialStory
 
         var losses = HarmClauses(trials, RowColumns.LostEntries, "lost", "acknowledged write");
         var leaks = HarmClauses(trials, RowColumns.LeakedEntries, "brought back", "discarded write");
-        var underMode = mode is null ? "" : $"Under {Spelling.Of(mode.Value)}, ";
-        AddSentence(underMode, [.. losses, .. leaks]);
+        AddSentence($"Under {Spelling.Of(source.Parameters.Durability)}, ", [.. losses, .. leaks]);
 
         var withTwoPrimaries = trials.Where(trial => trial.Row.HadTwoPrimaries).Select(trial => trial.Label).ToList();
         if (withTwoPrimaries.Count > 0)
@@ -48,9 +48,10 @@ internal static class TrialStory
         }
 
         // Versions that went the same way for the same reason share a sentence.
-        foreach (var alike in trials.GroupBy(trial => (Way: WayOf(trial.Row), Why: WhyOf(trial.Row, absent))))
+        string Why(ProtocolVersion version, TrialRow row) => WhyOf(row, ReplayCause.Of(source, version, row), absent);
+        foreach (var alike in rows.GroupBy(trial => (Way: WayOf(trial.Row), Why: Why(trial.Version, trial.Row))))
         {
-            var versions = DisplayText.Listed(alike.Select(trial => trial.Label));
+            var versions = DisplayText.Listed(alike.Select(trial => trial.Version.Label));
             var times = RecoveryTimes(alike.Select(trial => trial.Row));
             story.Add($"{versions} {alike.Key.Way}{times}{alike.Key.Why}.");
         }
@@ -82,7 +83,8 @@ internal static class TrialStory
     }
 
     /// <summary>Whether the reason is <c>recovered</c> although the trial did not recover: a reason is about the first recovery.</summary>
-    internal static bool FailedLater(TrialRow row) => OutcomeKinds.Of(row) == OutcomeKind.NotRecovered && ReasonOf(row) == Cause.Recovered;
+    internal static bool FailedLater(TrialRow row) =>
+        OutcomeKinds.Of(row) == OutcomeKind.NotRecovered && ReplayCause.RecordedIn(row) == Cause.Recovered;
 
     /// <summary>A row's outcome is that of the first recovery, so it misses a rebuild after another outage or of another replica.</summary>
     private static bool AlsoRebuilt(TrialRow row) => OutcomeKinds.Of(row) == OutcomeKind.CaughtUp && row[RowColumns.Rebuilds] > 0;
@@ -102,8 +104,6 @@ internal static class TrialStory
         var labelsByTime = stopped.GroupBy(trial => NumberText.Duration(trial.Row[column]), trial => trial.Label);
         return [.. labelsByTime.Select(labels => $"for {labels.Key} under {DisplayText.Listed(labels)}")];
     }
-
-    private static Cause ReasonOf(TrialRow row) => Causes.Reasons.First(cause => Causes.NumberOf(cause) == (int)row[RowColumns.Reason]);
 
     private static Ending EndingOf(TrialRow row) => (Ending)(int)row[RowColumns.Ended];
 
@@ -141,9 +141,9 @@ internal static class TrialStory
     }
 
     /// <summary>The end of a version's sentence, which explains its way; empty if there is nothing to explain.</summary>
-    private static string WhyOf(TrialRow row, IReadOnlyList<int>? absent)
+    private static string WhyOf(TrialRow row, DecidingCause cause, IReadOnlyList<int>? absent)
     {
-        var reason = ReasonOf(row);
+        var reason = cause.Cause;
         var kind = OutcomeKinds.Of(row);
         if (EndingOf(row) is Ending.EventBudget or Ending.Unavailable || WayOf(row) == _failedOver)
         {
@@ -171,12 +171,14 @@ internal static class TrialStory
         }
 
         var state = absent is null ? "down or behind" : "behind";
-        return reason switch
+        var why = reason switch
         {
             Cause.Recovered when kind != OutcomeKind.NotRecovered => "",
             Cause.Recovered or Cause.Horizon => $": a replica was still {state} when the trial ended",
-            _ => $", because {CauseWords.Of(reason)}",
+            _ => $", because {cause.Words}",
         };
+        var recorded = ReplayCause.RecordedIn(row);
+        return reason == recorded ? why : $"{why}. The trace says {Spelling.Of(recorded)}, but this happens at the same address too";
     }
 
     private static string WhatDelayedCatchup(TrialRow row)

@@ -148,6 +148,17 @@ public sealed class ValueComparisonTests
     }
 
     [Fact]
+    public void An_old_address_is_not_blamed_for_WAL_that_expired_before_the_restart()
+    {
+        var comparison = Compare(
+            "outage=6min,10min", "protocols=['v1_5']", "parameters.retention_bytes=4GiB", "weather.restart_probability=1",
+            "weather.address_change_probability=1", "weather.correlated_probability=0");
+
+        Assert.Equal(["the WAL was gone", "the WAL was gone"], comparison.Rows.Select(row => row.Reason));
+        Assert.Contains(",stale_address", CsvOf(comparison), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_refused_copy_blames_the_device_only_if_that_is_too_small()
     {
         var comparison = Compare(

@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Maps;
 using PointPx = WalSweep.Analysis.Charts.PointPx;
 
@@ -43,6 +44,10 @@ internal sealed class ClusterTrials
         return ref Run(in _parameters);
     }
 
+    /// <summary>What decided the point that was simulated last.</summary>
+    internal DecidingCause LastCause() =>
+        DecidingCause.Of(_version, new Scenario(in _parameters, _timeline.AsSpan(0, _faults)), _outcome.Reason);
+
     /// <summary>The <see cref="PointKind"/> at fractions of the axes.</summary>
     internal int KindAt(double x, double y) => IsExhausted ? PointKind.CutOff : PointKind.Of(in Run(_across.ValueAt(x), _up.ValueAt(y)));
 
@@ -62,7 +67,7 @@ internal sealed class ClusterTrials
     {
         var outcome = Run(_across.ValueAt(place.X), _up.ValueAt(place.Y));
         var burstFactor = _values[WeatherParameters.BurstProbability] == 1 ? _values[WeatherParameters.BurstFactor] : double.NaN;
-        return new(place, _parameters, _values[WeatherParameters.Outage], burstFactor, outcome);
+        return new(place, _parameters, _values[WeatherParameters.Outage], burstFactor, outcome) { Cause = LastCause().Cause };
     }
 
     private void Draw(double across, double up)
@@ -108,6 +113,9 @@ internal sealed class ClusterTrials
 internal sealed record MapPoint(PointPx Place, ScenarioParameters Settings, double OutageS, double BurstFactor, Outcome Outcome)
 {
     internal int Kind { get; } = PointKind.Of(in Outcome);
+
+    /// <summary>See <see cref="DecidingCause"/>.</summary>
+    internal Cause Cause { get; init; }
 
     internal double MissedBytes => Outcome.BacklogEntries * Settings.EntryBytes;
 

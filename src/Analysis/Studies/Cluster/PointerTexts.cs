@@ -1,4 +1,3 @@
-using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Maps;
 using WalSweep.Sweep.Running;
 
@@ -18,7 +17,7 @@ internal sealed record PointerTexts(List<int[]> Panels, List<string> Rows, List<
     internal static PointerTexts Simulate(ClusterMap map, List<ClusterPanel> panels, CancellationToken stop)
     {
         var (across, up) = (LatticeOf(map.Across), LatticeOf(map.Up));
-        string[][][] Run(ClusterTrials trials) => Array.ConvertAll(up, y => Array.ConvertAll(across, x => TextsOf(trials.Run(x, y))));
+        string[][][] Run(ClusterTrials trials) => Array.ConvertAll(up, y => Array.ConvertAll(across, x => TextsAt(trials, x, y)));
         var points = InParallel.Map(panels, panel => Run(map.TrialsOf(panel.Version, stop)), stop);
 
         // Most texts, and many rows of points, occur again and again.
@@ -35,15 +34,16 @@ internal sealed record PointerTexts(List<int[]> Panels, List<string> Rows, List<
     }
 
     /// <summary>The recovery time, outcome, reason and blocked time.</summary>
-    private static string[] TextsOf(in Outcome outcome)
+    private static string[] TextsAt(ClusterTrials trials, double across, double up)
     {
+        var outcome = trials.Run(across, up);
         var kind = PointKind.Of(in outcome);
         var isUnnoticed = kind < PointKind.NotRecovered && double.IsNaN(outcome.RecoveryS);
         return
         [
             kind < PointKind.NotRecovered && !isUnnoticed ? NumberText.Duration(outcome.RecoveryS) : "",
             isUnnoticed ? "stayed in sync" : PointKind.LabelOf(PointKind.SlowsWrites(kind) ? kind - 1 : kind),
-            outcome.Reason == Cause.Recovered ? "" : CauseWords.Of(outcome.Reason),
+            outcome.Reason == Cause.Recovered ? "" : trials.LastCause().Words,
             outcome.WithoutWritesS > 0 ? NumberText.Duration(outcome.WithoutWritesS) : "",
         ];
     }
