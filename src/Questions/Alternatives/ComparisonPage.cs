@@ -17,6 +17,8 @@ internal static class ComparisonPage
         img{width:100%;margin-bottom:.75rem;border:1px solid var(--line)}
         img.narrow{width:calc(100% + 1.5rem);border:0}
         figcaption a{margin-left:1rem}
+        /* These columns are off a phone's screen, where a wrapped text would only leave gaps between the rows. */
+        @media screen{td:nth-child(n+5){white-space:nowrap}}
         """;
 
     /// <summary><paramref name="slideSvg"/> is null without a slide.</summary>
@@ -48,12 +50,10 @@ internal static class ComparisonPage
         static XElement Link(string file) => Html.Of("a", file, ("href", file));
 
         // Html.Of would cut so long a text.
-        XElement Image(byte[] svg, string? layout) => Html.Of(
+        XElement Image(byte[] svg, string layout) => Html.Of(
             "img", new XAttribute("src", $"data:image/svg+xml;base64,{Convert.ToBase64String(svg)}"), ("alt", comparison.PictureText),
             ("class", layout));
-        XElement[] images = comparison.OnPhones is { } narrow
-            ? [Image(slideSvg, "wide"), Image(SvgWriter.ToBytes(narrow), "narrow")]
-            : [Image(slideSvg, layout: null)];
+        XElement[] images = [Image(slideSvg, "wide"), Image(SvgWriter.ToBytes(comparison.OnPhones), "narrow")];
         return Html.Of("figure", images, Html.Of("figcaption", ("class", "files"), Link(PngName), Link(SvgName)));
     }
 }

@@ -29,6 +29,6 @@ internal interface IComparison
     /// <summary>What its picture shows, for a screen reader.</summary>
     string PictureText { get; }
 
-    /// <summary>What a phone shows in place of the slide; null if the table says it all.</summary>
-    Figure? OnPhones => null;
+    /// <summary>What a phone shows in place of the slide, which would be too small to read there.</summary>
+    Figure OnPhones { get; }
 }

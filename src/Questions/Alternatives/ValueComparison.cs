@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
@@ -32,6 +33,8 @@ internal sealed record ValueComparison(
     public string Origin => $"Every row uses the same {NumberText.Counted(Scenarios, "scenario")}.";
 
     public string PictureText => "The table as bars, with a panel for each measure that moves";
+
+    public Figure OnPhones => new Figure(Name, Title, EstimateChart.Of(Table)) { Note = Origin }.Narrow();
 
     public List<string> Notes => ComparisonNotes.Of(this, isBrief: true);
 

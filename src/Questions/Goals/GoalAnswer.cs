@@ -18,8 +18,7 @@ internal sealed record GoalAnswer(SweepConfig Sweep, GoalQuestion Question, int 
     /// <summary>Set by <see cref="Run"/>.</summary>
     public GoalChart? Chart { get; private init; }
 
-    public Figure? OnPhones =>
-        Chart is null ? null : new Figure(ValueComparison.Name, Chart.Title, Chart.Picture) { Note = Chart.Origin }.Narrow();
+    public Figure OnPhones => new Figure(ValueComparison.Name, Chart!.Title, Chart.Picture) { Note = Chart.Origin }.Narrow();
 
     public bool IsMet => Rows.Exists(row => row is { Kind: GoalRowKind.Version, IsMet: true });
 

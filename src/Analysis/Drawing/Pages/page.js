@@ -257,6 +257,17 @@
     dark.media = { light: "not all", dark: "screen" }[choice] ?? system;
   }
 
+  /** A browser may refuse storage to a local file. The theme then lasts until the page is left. @param {() => void} use */
+  function withStorage(use) {
+    try {
+      use();
+    } catch (failure) {
+      if (!(failure instanceof DOMException)) {
+        throw failure;
+      }
+    }
+  }
+
   document.querySelectorAll("figure").forEach(figure => {
     /** @type {{grids: Omit<Grid, "texts">[], texts: string[]}} */
     const data = JSON.parse(figure.querySelector("script.cells")?.textContent ?? '{"grids":[]}');
@@ -275,7 +286,18 @@
   boxes.forEach(box => box.addEventListener("change", () => showVersions(boxes)));
   const dark = /** @type {HTMLStyleElement} */ (document.getElementById("dark"));
   const system = dark.media;
-  inputs("theme").forEach(choice => choice.addEventListener("change", () => switchTheme(dark, system, choice.value)));
+  const themeKey = "walsweep-theme";
+  inputs("theme").forEach(choice => choice.addEventListener("change", () => {
+    switchTheme(dark, system, choice.value);
+    withStorage(() => localStorage.setItem(themeKey, choice.value));
+  }));
+  withStorage(() => {
+    const stored = inputs("theme").find(choice => choice.value === localStorage.getItem(themeKey));
+    if (stored) {
+      stored.checked = true;
+      switchTheme(dark, system, stored.value);
+    }
+  });
   document.addEventListener("keydown", event => {
     if (event.key === "Escape") {
       hide();

@@ -134,6 +134,27 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
         }
     }
 
+    [BrowserFact]
+    public async Task The_chosen_theme_survives_a_reload()
+    {
+        var page = await browser.NewPageAsync();
+        await page.GotoAsync(new Uri(report.Path).AbsoluteUri);
+        foreach (var (theme, scheme) in new[] { ("dark", "dark"), ("auto", "light") })
+        {
+            await page.CheckAsync($"input[value={theme}]");
+            await page.ReloadAsync();
+            Assert.True(await page.IsCheckedAsync($"input[value={theme}]"));
+            Assert.Equal(scheme, await page.EvaluateAsync<string>("getComputedStyle(document.body).colorScheme"));
+        }
+
+        // The switch also works in a browser that refuses storage.
+        await page.AddInitScriptAsync("Object.defineProperty(window, 'localStorage', { get() { throw new DOMException('refused'); } })");
+        await page.ReloadAsync();
+        await page.CheckAsync("input[value=dark]");
+        Assert.Equal("dark", await page.EvaluateAsync<string>("getComputedStyle(document.body).colorScheme"));
+        await page.CloseAsync();
+    }
+
     /// <summary>182 mm is A4 minus its margins. Anything wider would be cut off.</summary>
     [BrowserFact]
     public async Task Every_table_fits_on_A4_paper()

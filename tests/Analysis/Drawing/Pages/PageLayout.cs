@@ -3,7 +3,10 @@ namespace WalSweep.Tests.Analysis.Pages;
 /// <summary>Measures an open page, and describes each fault of its layout.</summary>
 internal static class PageLayout
 {
-    /// <summary>Labels that overlap or touch, text that is clipped, covered or cut short, and a page wider than its window.</summary>
+    /// <summary>
+    /// Labels that overlap or touch, text that is clipped, covered or cut short, words that break in a table, and a page that is wider
+    /// than its window.
+    /// </summary>
     internal static async Task<string[]> FaultsAsync(OpenPage opened) => await opened.Page.EvaluateAsync<string[]>("""
         () => {
           scrollTo(0, 0);
@@ -49,6 +52,13 @@ internal static class PageLayout
               const isTurned = parent.matches("[transform*=rotate], [transform^='matrix(0 ']");
               const [x, y] = isTurned ? [0.15 * box.width, -1] : [svg ? -1 : 0.5, 0.15 * box.height];
               labels.push({ name, node, left: box.left + x, right: box.right - x, top: box.top + y, bottom: box.bottom - y });
+            }
+            for (const { 0: word, index } of parent.closest("th, td") ? node.data.matchAll(/\w+/g) : []) {
+              range.setStart(node, index);
+              range.setEnd(node, index + word.length);
+              if (range.getClientRects().length > 1) {
+                faults.push(`broken word: ${word} of ${name}`);
+              }
             }
           }
           labels.sort((one, other) => one.top - other.top).forEach((one, index) => {
