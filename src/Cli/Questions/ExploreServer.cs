@@ -18,6 +18,11 @@ internal sealed class ExploreServer : IDisposable
         "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self' data:; connect-src 'self'; "
         + "frame-ancestors 'none'";
 
+    /// <summary>A browser does not send the part after the #, so the answer cannot quote it.</summary>
+    private const string _wrongAddress =
+        "This address is incomplete, or it is from an earlier start of walsweep explore. Open the address that it printed last.\n"
+        + "To get your view back, copy the end of this address, from the # on, and append it to the new one.";
+
     private readonly HttpListener _listener = new();
     private readonly string _prefix = $"/{RandomNumberGenerator.GetHexString(32, lowercase: true)}/";
     private readonly Explorer _explorer;
@@ -108,7 +113,7 @@ internal sealed class ExploreServer : IDisposable
         bool hasToken = path.Length >= _prefix.Length
             && CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(path[.._prefix.Length]), Encoding.UTF8.GetBytes(_prefix));
         return request.Headers["Host"] != _host || (request.Headers["Origin"] is { } origin && origin != $"http://{_host}") || !hasToken
-            ? Refusal(HttpStatusCode.Forbidden, "Use the whole address that walsweep explore printed.")
+            ? Refusal(HttpStatusCode.Forbidden, _wrongAddress)
             : request.HttpMethod != "GET" ? Refusal(HttpStatusCode.MethodNotAllowed, "Only GET is answered.") : null;
     }
 

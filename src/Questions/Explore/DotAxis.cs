@@ -13,6 +13,9 @@ internal sealed record DotAxis(string Key, MapQuantity Quantity)
 
     internal Axis Axis { get; } = Quantity.Axis.CutEvenly(1);
 
+    /// <summary>Whether an axis, however it is cut, only spreads the scenarios out.</summary>
+    internal static bool IsNone(Axis axis) => axis.Column == _none.Axis.Column;
+
     /// <summary>The parameters that vary, with those first that show the catch-up limit best.</summary>
     internal static List<DotAxis> Of(SweepConfig config)
     {

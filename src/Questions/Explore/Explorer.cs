@@ -21,6 +21,7 @@ internal sealed class Explorer(
     private static readonly TimeSpan _firstTime = TimeSpan.FromMilliseconds(3), _laterTime = TimeSpan.FromMilliseconds(90);
 
     private readonly Tabs _tabs = new(config.Protocols.Count);
+    private readonly List<PageView> _views = PageView.AllOf(config);
     private readonly byte[] _textAtStart = SharedFile.ReadAllBytes(file);
 
     internal static JsonArray List<T>(IEnumerable<T> items, Func<T, JsonNode?> node) => new([.. items.Select(node)]);
@@ -42,9 +43,6 @@ internal sealed class Explorer(
     };
 
     private static (string, byte[]) Text(string type, string text) => ($"{type}; charset=utf-8", Encoding.UTF8.GetBytes(text));
-
-    private static (double Across, double Up)? PointOf(ClusterMap map, PageRequest request) =>
-        request.Point is var (x, y) ? (map.Across.RoundValueAt(x), map.Up.RoundValueAt(y)) : null;
 
     private static string Invariant(int number) => number.ToString(CultureInfo.InvariantCulture);
 
@@ -69,6 +67,13 @@ internal sealed class Explorer(
         }
     }
 
+    private PageView ViewOf(PageRequest request) => _views.Find(view => view.Name == (request["view"] ?? _views[0].Name))
+        ?? throw PageRequest.Refusal("view", $"expected one of {string.Join(", ", _views.Select(view => view.Name))}");
+
+    /// <summary>Null in a view of all scenarios.</summary>
+    private MarkedMap? MapOf(SweepConfig changed, PageRequest request) =>
+        ViewOf(request).Fault is { } fault ? new(changed, fault, request.Mark) : null;
+
     private int? ScenarioOf(PageRequest request) => request.Scenario >= config.Count
         ? throw PageRequest.Refusal("scenario", $"expected a whole number from 0 to {Invariant((int)config.Count - 1)}")
         : request.Scenario;
@@ -81,7 +86,7 @@ internal sealed class Explorer(
             ["name"] = config.Name,
             ["title"] = config.Title,
             ["most"] = Math.Min(config.Count, PageRequest.MostScenarios),
-            ["views"] = List(PageMaps.Views, view => new JsonArray(view.Name, view.Label)),
+            ["views"] = List(_views, view => new JsonArray(view.Name, view.Label)),
             ["versions"] = List(config.Protocols, version => new JsonObject { ["name"] = version.Name, ["label"] = version.Label }),
             ["controls"] = List(Controls.All(config), control => control),
             ["first"] = List(Controls.First(config, x.Key, y.Key), key => key),
@@ -128,7 +133,8 @@ internal sealed class Explorer(
         var sets = With(request.Changes).Where(change => change.Path != ConfigKeys.Count).SelectMany(change => change.Arguments);
         string folder = $"results/{changed.Name}-explored-{SweepCommands.TagOf(config, sets)}";
         string[] replayed = ["replay", word, .. sets];
-        var cluster = PageMaps.ClusterOf(changed, request);
+        var map = MapOf(changed, request);
+        var cluster = map?.Map;
         MapAxis[] own = cluster is null ? [] : [cluster.Across, cluster.Up];
         var axes = sample.Axes.Select(axis => (axis.Key, axis.Axis.Label)).Union(own.Select(axis => (axis.Parameter.Key, axis.Axis.Label)));
         var frame = new JsonObject
@@ -137,10 +143,10 @@ internal sealed class Explorer(
             ["x"] = cluster?.Across.Parameter.Key ?? x.Key,
             ["y"] = cluster?.Up.Parameter.Key ?? y.Key,
             ["axes"] = List(axes, axis => new JsonArray(axis.Key, axis.Label)),
-            ["isOfCluster"] = cluster is not null,
-            ["maps"] = cluster is null
-                ? PageMaps.Of(sample, tab.Dots, x, y, request)
-                : PageMaps.Of(cluster, changed, request, isFinal: sample.Count == request.Count, stop),
+            ["stops"] = map?.Stops(),
+            ["maps"] = map is null
+                ? PageMaps.Of(sample, tab.Dots, x, y, ViewOf(request).Subject, request)
+                : PageMaps.Of(map, changed, request, isFinal: sample.Count == request.Count, stop),
             ["numbers"] = List(changed.Protocols.Index(), at => List(sample.Numbers(at.Index), row => new JsonArray(row.Name, row.Text))),
             ["lost"] = sample.AboutLostWrites(),
             ["values"] = new JsonObject(
@@ -151,11 +157,12 @@ internal sealed class Explorer(
             // A slider's first picture does not wait for the search for trials that were cut off.
             ["warnings"] = List(
                 (request.From > 0 || sample.Count == request.Count ? sample.CutOff(stop) : [])
-                    .Concat(changed.Warnings.Except(config.Warnings).Select(warning => $"{warning.Path}: {warning.Message}")),
+                    .Concat(changed.Warnings.Except(config.Warnings).Select(warning => $"{warning.Path}: {warning.Message}"))
+                    .Append(map?.Warning).OfType<string>(),
                 warning => warning),
             ["run"] = command(["run", word, .. sets, "--count", Invariant(request.Count), "--out", folder]),
         };
-        if (cluster is not null && PointOf(cluster, request) is var (across, up))
+        if (cluster is not null && map!.Point is (double across, double up))
         {
             var replay = SweepReplay.OfPoint(cluster.ScenarioAt(across, up), word);
             var story = TrialStory.For(replay, replay.Protocols);
@@ -183,7 +190,7 @@ internal sealed class Explorer(
     {
         var changed = Load(request.Changes);
         changed = changed.With(changed.Shown);
-        var replay = PageMaps.ClusterOf(changed, request) is { } cluster && PointOf(cluster, request) is var (across, up)
+        var replay = MapOf(changed, request) is { Map: { } cluster, Point: (double across, double up) }
             ? SweepReplay.OfPoint(cluster.ScenarioAt(across, up), word)
             : SweepReplay.Draw(changed, ScenarioOf(request) ?? throw PageRequest.Refusal("scenario", "missing"), word);
         var version = ProtocolVersion.Find(request["protocol"] ?? "", replay.Protocols)

@@ -14,28 +14,9 @@ internal static class PageMaps
 
     private const int _columns = 48, _rows = 36;
 
-    private static readonly OutcomeKind[] _subjects = [OutcomeKind.CaughtUp, OutcomeKind.NotRecovered];
-
-    internal static IEnumerable<(string Name, string Label)> Views => MapFault.All.Select(one => (one.Name, $"one cluster: {one.Label}"))
-        .Concat(_subjects.Select(subject => (OutcomeKinds.Column(subject), $"all scenarios: share {OutcomeKinds.Label(subject)}")));
-
-    /// <summary>The cluster of the request's view; null if that is a view of all scenarios.</summary>
-    /// <exception cref="ConfigException">The cluster is impossible.</exception>
-    internal static ClusterMap? ClusterOf(SweepConfig config, PageRequest request)
+    internal static JsonObject Of(MarkedMap marked, SweepConfig config, PageRequest request, bool isFinal, CancellationToken stop)
     {
-        if (MapFault.All.FirstOrDefault(one => one.Name == request.View) is not { } fault)
-        {
-            return null;
-        }
-
-        var cluster = new OneCluster(config.Specs, config.Protocols, config.Map);
-        return cluster.Problem is null && cluster.Allows(fault.Changes)
-            ? new(config, cluster, fault)
-            : throw PageRequest.Refusal(ConfigKeys.Map, cluster.Problem ?? $"this cluster cannot have a {fault.Label}");
-    }
-
-    internal static JsonObject Of(ClusterMap map, SweepConfig config, PageRequest request, bool isFinal, CancellationToken stop)
-    {
+        var map = marked.Map;
         var panels = map.Trace(config.Protocols, isFinal ? ClusterMap.FinestCells : _quickCells, stop);
         var row = ClusterRow.Of(map, panels, ClusterMap.Name);
         var maps = Frame(row.Subtitle, row.X, row.Y, config, request);
@@ -43,15 +24,15 @@ internal static class PageMaps
         maps["panels"] = List(config.Protocols, version => row.Panels.FirstOrDefault(panel => panel.Version == version) is { } traced
             ? Json(new TracedMap(traced.Outlines, row.Looks, traced.EdgeNames, request.Plot))
             : (JsonNode?)"takes too many events");
-        maps["scope"] = "The maps show only this cluster and fault. The numbers below them cover the sweep's scenarios.";
+        const string Scope = "The maps show only this cluster and fault. The numbers below them cover the sweep's scenarios.";
+        maps["scope"] = $"{marked.Note} {Scope}".TrimStart();
         return maps;
     }
 
     /// <summary>The shares among the scenarios of a sample, from the dots that <see cref="GrowingSample.Grow"/> wrote.</summary>
-    internal static JsonObject Of(GrowingSample sample, byte[] dots, DotAxis x, DotAxis y, PageRequest request)
+    internal static JsonObject Of(GrowingSample sample, byte[] dots, DotAxis x, DotAxis y, OutcomeKind subject, PageRequest request)
     {
         var config = sample.Config;
-        var subject = _subjects.First(one => OutcomeKinds.Column(one) == request.View);
         var across = x.Axis.CutEvenly(x.Key.Length == 0 ? 1 : _columns);
         var up = y.Axis.CutEvenly(y.Key.Length == 0 ? 1 : _rows);
         RegionPicture PictureOf(int version)
@@ -97,7 +78,7 @@ internal static class PageMaps
         {
             ["name"] = axis.Label,
             ["ticks"] = List(
-                axis.Label.Length == 0 ? [] : Ticks.Choose(axis, lengthPx, TextStyle.Tick.SizePx, isVertical),
+                DotAxis.IsNone(axis) ? [] : Ticks.Choose(axis, lengthPx, TextStyle.Tick.SizePx, isVertical),
                 tick => new JsonArray(tick.AtPx, tick.LabelAtPx, tick.Label)),
         };
         return new()

@@ -10,10 +10,9 @@ internal sealed partial class PageRequest
     internal const int MostScenarios = 100_000;
 
     private const int _usualPx = 240, _mostPx = 4_000;
-    private const string _origin = "--set";
+    private const string _origin = "--set", _markPrefix = "mark.";
 
-    private static readonly string[] _ownKeys =
-        ["from", "count", "scenario", "protocol", "x", "y", "view", "width", "height", "px", "py", "tab"];
+    private static readonly string[] _ownKeys = ["from", "count", "scenario", "protocol", "x", "y", "view", "width", "height", "tab"];
 
     private readonly NameValueCollection _query;
 
@@ -21,18 +20,15 @@ internal sealed partial class PageRequest
     internal PageRequest(NameValueCollection query)
     {
         _query = query;
-        Changes = [.. query.AllKeys.Except(_ownKeys).Order(StringComparer.Ordinal).Select(key => Change(key ?? "", query[key] ?? ""))];
+        List<string> keys = [.. query.AllKeys.Select(key => key ?? "").Except(_ownKeys).Order(StringComparer.Ordinal)];
+        var ofMark = keys.FindAll(key => key.StartsWith(_markPrefix, StringComparison.Ordinal));
+        Mark = ofMark.Select(key => MarkValue(key, query[key] ?? "")).ToDictionary();
+        Changes = [.. keys.Except(ofMark).Select(key => Change(key, query[key] ?? ""))];
         Changes = [.. Changes, .. AxisChange("x", ConfigKeys.Across), .. AxisChange("y", ConfigKeys.Up)];
         Count = Whole("count", 1, MostScenarios) ?? MostScenarios;
         (From, Scenario) = (Whole("from", 0, Count) ?? 0, Whole("scenario", 0, MostScenarios - 1));
         Plot = new(0, 0, Whole("width", 20, _mostPx) ?? _usualPx, Whole("height", 20, _mostPx) ?? _usualPx);
-        Point = Whole("px", 0, 1000) is { } x && Whole("py", 0, 1000) is { } y ? new(x / 1000.0, y / 1000.0) : null;
         Tab = Whole("tab", 0, int.MaxValue) ?? 0;
-        View = query["view"] ?? PageMaps.Views.First().Name;
-        if (!PageMaps.Views.Any(view => view.Name == View))
-        {
-            throw Refusal("view", $"expected one of {string.Join(", ", PageMaps.Views.Select(view => view.Name))}");
-        }
     }
 
     internal ConfigChange[] Changes { get; }
@@ -44,17 +40,14 @@ internal sealed partial class PageRequest
 
     internal int? Scenario { get; }
 
-    /// <summary>One of <see cref="PageMaps.Views"/>.</summary>
-    internal string View { get; }
-
     /// <summary>A number that the page chose for itself.</summary>
     internal int Tab { get; }
 
     /// <summary>The size of a map on the page.</summary>
     internal BoxPx Plot { get; }
 
-    /// <summary>The marked point on the map of one cluster, in fractions of the axes.</summary>
-    internal PointPx? Point { get; }
+    /// <summary>The values of the marked point on the map of one cluster; empty if none is marked.</summary>
+    internal IReadOnlyDictionary<ParameterDefinition, ParameterSpec> Mark { get; }
 
     internal string? this[string key] => _query[key];
 
@@ -66,6 +59,16 @@ internal sealed partial class PageRequest
         return PlainValue().IsMatch(value)
             ? new(_origin, path, value)
             : throw Refusal(path, "expected one plain value, such as 4GiB, 30s or 0.5");
+    }
+
+    private static KeyValuePair<ParameterDefinition, ParameterSpec> MarkValue(string key, string text)
+    {
+        var name = key[_markPrefix.Length..];
+        var parameter = ParameterSpace.All.FirstOrDefault(one => one.Key == name && OneCluster.CanBeAxis(one))
+            ?? throw Refusal(key, "no such axis");
+        var isValid = Units.TryParse(text, parameter.Unit, out var value) && value >= parameter.Min && value <= parameter.Max
+            && (!parameter.IsWhole || double.IsInteger(value));
+        return isValid ? new(parameter, new ConstantSpec(value)) : throw Refusal(key, $"expected a value that {name} can have");
     }
 
     /// <summary>A chosen axis is part of the config, so that the printed command and the saved config keep it.</summary>

@@ -1,6 +1,6 @@
 // The address holds the state: changed parameters, the view, the axes, the mark and its version. Text is only ever set as text.
 import { nearest, paint, picture, plotOf, pointedAt, themed } from "./maps.js";
-/** @import { Control, ControlParts, Frame, Numbers, Setup, Values } from "./types" */
+/** @import { Control, ControlParts, Frame, Numbers, Setup, Stop, Values } from "./types" */
 
 /** @param {string} id */
 const $ = id => /** @type {HTMLElement} */ (document.getElementById(id));
@@ -23,7 +23,9 @@ const copyOf = id => /** @type {Element} */ (templateOf(id).children[0].cloneNod
 const setup = await (await fetch("setup")).json();
 const controls = new Map(setup.controls.map(control => [control.key, control])), step = 4 + setup.versions.length;
 const dots = new Uint8Array(setup.most * step), fileName = `${setup.name}-explored`;
-const tab = Math.floor(Math.random() * 2 ** 31), patienceMs = 300, noChange = { at: -Infinity };
+const tab = Math.floor(Math.random() * 2 ** 31), patienceMs = 300, forbidden = 403, noChange = { at: -Infinity };
+// An arrow key moves the mark by this fraction of an axis.
+const keyStep = .04;
 /** @type {HTMLCanvasElement[]} */ const canvases = [];
 /** @type {URLSearchParams} */ let state;
 /** @type {Numbers | null | undefined} */ let was;
@@ -41,9 +43,11 @@ const without = (query, ...keys) => new URLSearchParams([...query].filter(([key]
 const asText = values => Object.entries(values).map(([key, value]) => [key, `${value}`]);
 /** @param {string} name @param {URLSearchParams} query @param {Values} more */
 const link = (name, query, more) => `${name}?${new URLSearchParams([...query, ...asText(more)])}`;
-const noMark = { scenario: "", px: "", py: "", protocol: "" };
+/** The keys of the mark: a scenario's number, or values such as mark.outage, and the clicked version. @param {URLSearchParams} query */
+const markKeys = query => ["scenario", "protocol", ...[...query.keys()].filter(key => key.startsWith("mark."))];
+const noMark = () => Object.fromEntries(markKeys(state).map(key => [key, ""]));
 /** @param {URLSearchParams} query */
-const configOf = query => without(query, "view", ...Object.keys(noMark));
+const configOf = query => without(query, "view", ...markKeys(query));
 /** @param {URLSearchParams} query */
 const changesOf = query => without(configOf(query), "x", "y");
 
@@ -56,7 +60,11 @@ function change(values, gesture) {
     if (Object.keys(values).some(key => controls.has(key))) was = settled;
   }
   lastChange = { gesture, at: performance.now() };
-  for (const [key, value] of asText(values)) value === "" ? state.delete(key) : state.set(key, value);
+  for (const [key, value] of asText(values)) {
+    value === "" ? state.delete(key) : state.set(key, value);
+    // The mark's own value would hide the slider's.
+    state.delete(`mark.${key}`);
+  }
   // Browsers limit how often the address may change.
   if (isNew || !isDragging) remember();
   update();
@@ -93,8 +101,8 @@ async function update() {
       if (failure.name === "AbortError") continue;
       const instead = frame ? "the last values that were possible" : !isRefused && "the unchanged config";
       [isDone, isRefused] = [isRefused || frame?.count === setup.most, true];
-      say(failure instanceof TypeError ? "walsweep explore has stopped. Start it again, and open the new address."
-        : `${failure.message}${instead ? `\nThe maps show ${instead}.` : ""}`, true);
+      const isGone = failure instanceof TypeError || failure.cause === forbidden;
+      say(isGone ? wayBack() : `${failure.message}${instead ? `\nThe maps show ${instead}.` : ""}`, true);
     }
     // A denser picture would hold up the next move, so it waits until the slider rests.
     const restMs = isDragging && !isDone && asked === `${state}` ? lastChange.at + 120 - performance.now() : 0;
@@ -104,13 +112,19 @@ async function update() {
   if (shown) showTimelines(shown);
 }
 
+/** Each start of the server has a new token, so this page's address is of no use after it has stopped. */
+function wayBack() {
+  const view = state.size > 0 ? ` To get this view back, append this to that address:\n#${state}` : "";
+  return `The walsweep explore of this page has stopped. Start it again, and open the address that it prints.${view}`;
+}
+
 /** @param {URLSearchParams} query */
 async function fetchFrame(query) {
   const from = frame && shown && `${configOf(query)}` === `${configOf(shown)}` ? frame.count : 0;
   const request = new AbortController();
   abandon = () => request.abort();
   const response = await fetch(link("frame", query, { from, count: setup.most, tab, ...plotOf(canvases[0]) }), { signal: request.signal });
-  if (!response.ok) throw new Error(await response.text());
+  if (!response.ok) throw new Error(await response.text(), { cause: response.status });
   const bytes = new Uint8Array(await response.arrayBuffer()), end = bytes.indexOf(10);
   [frame, shown] = [/** @type {Frame} */ (JSON.parse(new TextDecoder().decode(bytes.subarray(0, end)))), query];
   dots.set(bytes.subarray(end + 1), from * step);
@@ -143,6 +157,7 @@ function showFrame(frame, shown) {
     if (menu(axis).dataset.axes !== `${frame.axes}`) menu(axis).replaceChildren(...frame.axes.map(([key, name]) => new Option(name, key)));
     menu(axis).dataset.axes = `${frame.axes}`;
     if (menu(axis).value !== frame[axis]) menu(axis).value = frame[axis];
+    parentOf(axis).hidden = !frame[axis];
   }
   setText($("lost"), frame.lost);
   menu("view").value = shown.get("view") ?? setup.views[0][0];
@@ -167,14 +182,17 @@ function repaint() {
   }));
 }
 
-/** After a click, the page scrolls towards the map's timeline, but not past the map's heading. A slider or a key must not move the page.
+/** After a click, the page scrolls towards the map's timeline. It passes the map's heading only if too little of the timeline would be
+ * in sight. A slider or a key must not move the page.
  * @param {Element} map */
 function revealTimeline(map) {
+  const leastPx = parseFloat(getComputedStyle($("timelines")).getPropertyValue("--least-in-sight"));
   isAwaitingTimeline = false;
   [...$("maps").children].forEach(one => one.classList.toggle("chosen", one === map));
   const { top, height } = $("timelines").children[0].getBoundingClientRect();
-  const mostPx = map.getBoundingClientRect().top - parseFloat(getComputedStyle(map).scrollMarginTop);
-  scrollBy({ top: Math.min(mostPx, Math.max(0, top + Math.min(height, innerHeight / 2) - innerHeight)) });
+  const toHeadingPx = map.getBoundingClientRect().top - parseFloat(getComputedStyle(map).scrollMarginTop);
+  const wantedPx = Math.max(0, top + Math.min(height, innerHeight / 2) - innerHeight);
+  scrollBy({ top: Math.max(Math.min(toHeadingPx, wantedPx), top + leastPx - innerHeight) });
 }
 
 /** Timelines cost more than maps, so they wait until nothing moves, and come one at a time. The marked version's is first.
@@ -249,23 +267,43 @@ function addMap({ name, label }) {
   };
   canvas.onkeydown = event => {
     const move = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, 1], ArrowDown: [0, -1], Enter: [0, 0], " ": [0, 0] }[event.key];
-    if (event.key === "Escape" && frame?.sentence) change(noMark);
+    if (event.key === "Escape" && markKeys(state).some(key => state.has(key))) change(noMark());
     if (!move || event.altKey || event.metaKey) return;
     event.preventDefault();
-    const place = state.has("px") ? [Number(state.get("px")) / 1000, Number(state.get("py")) / 1000] : frame?.marked ?? [.5, .5];
-    mark(name, place.map((at, axis) => at + .04 * move[axis]), "scenario");
+    mark(name, markedPlace(), move);
   };
   canvases.push(canvas);
   $("maps").append(map);
 }
 
-/** Marks a point of the cluster's map, in thousandths of its axes, or else the nearest scenario.
- * @param {string} protocol @param {number[]} place @param {string} [gesture] */
-function mark(protocol, place, gesture) {
+/** In fractions of the axes. While a key is held, the state is ahead of the frame. */
+function markedPlace() {
+  const keys = [frame?.x, frame?.y];
+  return (frame?.marked ?? [.5, .5])
+    .map((at, axis) => frame?.stops?.[axis].find(([, value]) => value === state.get(`mark.${keys[axis]}`))?.[0] ?? at);
+}
+
+/** The value that is nearest to a place, or to a key's step from there. A step always leads on to another value, if there is one.
+ * @param {Stop[]} stops @param {number} at @param {number} direction */
+function valueNear(stops, at, direction) {
+  const ahead = stops.filter(([fraction]) => (fraction - at) * direction > 0);
+  /** @param {Stop} stop */
+  const distance = ([fraction]) => Math.abs(fraction - at - keyStep * direction);
+  return (ahead.length > 0 ? ahead : stops).reduce((best, stop) => distance(stop) < distance(best) ? stop : best)[1];
+}
+
+/** Marks a point of the cluster's map by its values, or else the nearest scenario. `move` is the direction of an arrow key.
+ * @param {string} protocol @param {number[]} place @param {number[]} [move] */
+function mark(protocol, place, move) {
   if (!frame) return;
-  const [px, py] = place.map(at => Math.round(1000 * Math.max(0, Math.min(1, at))));
-  const marked = frame.isOfCluster ? { px, py } : { scenario: nearest(dots.subarray(0, frame.count * step), step, place) };
-  change({ ...noMark, ...marked, protocol }, gesture);
+  const gesture = move && "mark", [right, up] = move ?? [0, 0];
+  if (frame.stops) {
+    const [x, y] = [valueNear(frame.stops[0], place[0], right), valueNear(frame.stops[1], place[1], up)];
+    change({ scenario: "", [`mark.${frame.x}`]: x, [`mark.${frame.y}`]: y, protocol }, gesture);
+  } else {
+    const moved = [place[0] + keyStep * right, place[1] + keyStep * up];
+    change({ ...noMark(), scenario: nearest(dots.subarray(0, frame.count * step), step, moved), protocol }, gesture);
+  }
 }
 
 document.title = $("title").textContent = setup.title;

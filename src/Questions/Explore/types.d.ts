@@ -6,6 +6,8 @@ export type Values = Record<string, string | number>;
 /** The rows below each version's map. */
 export type Numbers = [name: string, text: string][][];
 
+export type Stop = [fraction: number, value: string];
+
 export interface Setup {
   name: string;
   title: string;
@@ -35,7 +37,8 @@ export interface Frame {
   x: string;
   y: string;
   axes: [key: string, label: string][];
-  isOfCluster: boolean;
+  /** Where a mark can be along each axis of the map of one cluster. Null in a view of all scenarios. */
+  stops: Stop[][] | null;
   maps: Maps;
   numbers: Numbers;
   lost: string;

@@ -220,6 +220,9 @@ public sealed class SweepConfig
         return Copy(Name, Title, count: 1, [.. Protocols.Select(OneCluster.Fixed)], rowsEvery: 1, specs, OneCluster.Fixed(Durability));
     }
 
+    /// <summary>A copy with another map of one cluster.</summary>
+    internal SweepConfig WithMap(MapChoice map) => Changed(copy => copy.Map = map);
+
     /// <summary>A copy with another count.</summary>
     internal SweepConfig EndingAt(long count) => Changed(copy => copy._count = count);
 

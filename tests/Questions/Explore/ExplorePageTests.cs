@@ -80,6 +80,43 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
     });
 
     [BrowserFact]
+    public Task On_a_short_phone_the_clicked_timeline_is_in_sight() => UseAsync(["bursty", "--set", "count=500"], async (page, _) =>
+    {
+        await page.SetViewportSizeAsync(390, 720);
+        await page.Locator("canvas").Nth(1).ClickAsync();
+        await page.WaitForFunctionAsync("""
+            () => {
+              const image = timelines.firstElementChild, box = image?.getBoundingClientRect();
+              return box && [5, 170].every(downPx => document.elementFromPoint(box.x + 5, box.y + downPx) === image);
+            }
+            """);
+    });
+
+    [BrowserFact]
+    public Task The_mark_keeps_its_values_when_the_axes_change() => UseAsync(["bursty", "--set", "count=500"], async (page, _) =>
+    {
+        async Task<string[]> PointAsync() =>
+            [.. Regex.Matches(await TextAsync(page, "#replay"), @"--at \S+").Select(at => at.Value).Order(StringComparer.Ordinal)];
+        await page.Locator("canvas").First.ClickAsync(new() { Position = new() { X = 80, Y = 40 } });
+        await SettleAsync(page);
+        var point = await PointAsync();
+        await page.SelectOptionAsync("#x", "write_rate");
+        await SettleAsync(page);
+        Assert.StartsWith("With write rate", await TextAsync(page, "#sentence"), StringComparison.Ordinal);
+        Assert.Equal(point, await PointAsync());
+    });
+
+    [BrowserFact]
+    public Task A_page_whose_server_has_stopped_says_how_to_get_its_view_back() =>
+        UseAsync(["bursty", "--set", "count=500"], async (page, server) =>
+    {
+        server.Process.Signal("TERM");
+        server.Process.WaitForExit();
+        await TypeAsync(page, "retention_bytes", "1GiB");
+        MessageAssert.InOrder(await TextAsync(page, "#message"), "has stopped", "view back", "#retention_bytes=1GiB");
+    });
+
+    [BrowserFact]
     public Task An_invalid_value_shows_the_config_error_and_keeps_the_picture() =>
         UseAsync(["bursty", "--set", "count=2000"], async (page, _) =>
     {
@@ -150,7 +187,7 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
         Assert.NotEqual(plain, await MapAsync(page));
         Assert.Matches(@"^With write rate .* and outage .*: V1 rebuilt .* V1\.5", await TextAsync(page, "#sentence"));
         Assert.NotEqual(first, await PressAsync("ArrowRight"));
-        Assert.DoesNotContain("px", await PressAsync("Escape"), StringComparison.Ordinal);
+        Assert.DoesNotContain("mark.", await PressAsync("Escape"), StringComparison.Ordinal);
         Assert.Equal(plain, await MapAsync(page));
     });
 

@@ -31,6 +31,7 @@ public sealed class ExploreServerTests
         Assert.Equal(HttpStatusCode.OK, await Status("setup", to => to.Headers.Add("Origin", $"http://{server.Address.Authority}")));
         Assert.Equal(HttpStatusCode.Forbidden, await Status("/setup"));
         Assert.Equal(HttpStatusCode.Forbidden, await Status($"/{new string('0', 32)}/setup"));
+        MessageAssert.InOrder((await server.SendAsync($"/{new string('0', 32)}/")).Text, "earlier start", "view back", "from the #");
         Assert.Equal(HttpStatusCode.Forbidden, await Status("setup", to => to.Headers.Add("Origin", "http://other.invalid")));
         Assert.InRange((int)await Status("setup", to => to.Headers.Host = $"other.invalid:{server.Address.Port}"), 400, 404);
         Assert.Equal(HttpStatusCode.Forbidden, await Status("setup", to => to.Headers.Host = "127.0.0.1"));

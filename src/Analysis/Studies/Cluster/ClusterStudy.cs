@@ -16,11 +16,12 @@ internal sealed record ClusterStudy(SweepConfig Sweep) : IStudy<ClusterView>
     {
         List<ProtocolVersion> versions = [.. FineMaps.OnOverviews(Sweep).Select(index => Sweep.Protocols[index])];
         var cluster = new OneCluster(Sweep.Specs, Sweep.Protocols, Sweep.Map);
-        var fault = new OwnValues(Sweep).Fault();
+        var own = new OwnValues(Sweep);
+        var fault = own.Fault();
         var obstacle = Sweep switch
         {
             { ModelVersion: not Simulation.ModelVersion } => "the sweep was simulated with another model version",
-            _ when Sweep.Map == MapChoice.Default && Sweep.Specs.Support(WeatherParameters.Outages).Max == 0 => "no replica drops out",
+            _ when Sweep.Map == MapChoice.Default && !own.HasOutage => "no replica drops out",
             _ => cluster.Problem ?? (cluster.Allows(fault.Changes) ? null : $"the typical cluster cannot have a {fault.Label}"),
         };
         if (obstacle is not null)

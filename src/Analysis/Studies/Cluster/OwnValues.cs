@@ -8,6 +8,9 @@ internal sealed class OwnValues(SweepConfig config)
 {
     private readonly SpaceSpecs _specs = config.Specs.With(config.Map.At);
 
+    /// <summary>False if no replica drops out in the sweep, and its map does not set the outages either.</summary>
+    internal bool HasOutage => config.Specs.Support(Outages).Max > 0 || config.Map.At.ContainsKey(Outages);
+
     /// <summary>Says where the <see cref="RetainedWal"/> is not the retention, in some scenarios or all; otherwise null.</summary>
     internal static string? CapOf(SpaceSpecs specs)
     {
@@ -29,7 +32,7 @@ internal sealed class OwnValues(SweepConfig config)
     /// <summary>The sweep's most frequent fault, unless the config's map asks for another.</summary>
     internal MapFault Fault() => GivenFault() ?? MapFault.All.Append(MapFault.SameAddress).MaxBy(ShareOf)!;
 
-    internal bool HasFault(MapFault fault) => ShareOf(fault) > 0 || GivenFault() is not null;
+    internal bool HasFault(MapFault fault) => HasOutage && (ShareOf(fault) > 0 || GivenFault() is not null);
 
     /// <summary>The config's only value on an axis; null if it has several, or asks for this axis.</summary>
     internal double? OnlyValueOf(ParameterDefinition axis)

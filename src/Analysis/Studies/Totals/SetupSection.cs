@@ -32,7 +32,7 @@ internal static class SetupSection
         [
             .. shown.Select(one => new[] { one.Version.Label, one.Words }),
             .. verdicts,
-            ["Outage", $"{Range(WeatherParameters.Outage)}{SayCorrelation(specs)}"],
+            ["Outage", SayOutage(specs)],
             ["Failovers", SayFailovers(specs, isTested: findings.SafetyTest is { Obstacle: null })],
             ["Writes", $"{Range(VolumeParameters.WriteRate)}; replay {Range(VolumeParameters.CatchupRate)}"],
             ["Volume", $"{Range(RecoveryParameters.VolumeBytes)}; copy {Range(RecoveryParameters.RebuildRate)}"],
@@ -76,6 +76,17 @@ internal static class SetupSection
         return alike[0].IsWanted ? $"{alike[0].Word} the {named}" : $"{named}: {alike[0].Word}";
     }
 
+    private static string SayOutage(SpaceSpecs specs)
+    {
+        if (specs.Support(WeatherParameters.Outages).Max > 0)
+        {
+            return $"{RangeOf(specs, WeatherParameters.Outage)}{SayCorrelation(specs)}";
+        }
+
+        var losesPrimary = specs.Support(WeatherParameters.PrimaryLosses).Max > 0;
+        return losesPrimary ? $"{RangeOf(specs, WeatherParameters.PrimaryLoss)}, of the primary" : Units.None;
+    }
+
     private static string SayFailovers(SpaceSpecs specs, bool isTested) => specs.Support(WeatherParameters.PrimaryLosses) switch
     {
         (_, 0) => isTested ? "tested separately" : "none",
@@ -87,7 +98,7 @@ internal static class SetupSection
     private static string SayCorrelation(SpaceSpecs specs)
     {
         var (least, most) = specs.Support(WeatherParameters.CorrelatedProbability);
-        var canHitSeveral = specs.Support(VolumeParameters.Replicas).Max > 1 && specs.Support(WeatherParameters.Outages).Max > 0;
+        var canHitSeveral = specs.Support(VolumeParameters.Replicas).Max > 1;
         return canHitSeveral && most > 0 ? $"; {(least < most ? "up to " : "")}{NumberText.Percent(most)} hit all replicas" : "";
     }
 
@@ -101,11 +112,6 @@ internal static class SetupSection
     /// <summary>Rates are in bytes, if all entries have one size.</summary>
     private static string RangeOf(SpaceSpecs specs, ParameterDefinition parameter)
     {
-        if (parameter == WeatherParameters.Outage && specs.Support(WeatherParameters.Outages).Max == 0)
-        {
-            return Units.None;
-        }
-
         var entryBytes = MapPlan.EntryBytesOf(parameter, specs, []);
         string TextOf(double value) => parameter.Unit == UnitKind.Duration
             ? NumberText.Duration(value)
