@@ -49,7 +49,8 @@ public sealed class BrowserLayoutTests(Browser browser) : IClassFixture<Browser>
             ("clipped", "Object.assign(document.querySelector('h1').style, { overflow: 'hidden', height: '10px' })"),
             ("covered", "[...document.querySelectorAll('#outcomes-figure .deck-strong')].at(-1).append(' and many more words')"),
             ("overflow", "document.querySelector('h1').style.width = '2000px'"),
-            ("broken word", "Object.assign(document.querySelector('.words th').style, { wordBreak: 'break-all', width: '1px' })"),
+            ("broken word", "document.querySelectorAll('.words th')"
+                + ".forEach(cell => Object.assign(cell.style, { wordBreak: 'break-all', width: '1px' }))"),
             ("large card", "tip.style.width = '5rem'"),
             ("card outside", "tip.style.marginLeft = '-1280px'"),
         ])
