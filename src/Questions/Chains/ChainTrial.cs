@@ -160,7 +160,8 @@ internal sealed class ChainTrial(ProtocolVersion version)
         {
             var recovery = LeadingRecovery(in trial.State);
             var (shareBytesPerS, shareEndsS) = recovery.Sample.Link.At(nowS, recovery.BackS);
-            var holdsCopies = nowS < recovery.CopyFromS && recovery.Sample.CopyWaitS > 0 && !trial.State.Replicas[recovery.Node].Live;
+            var lacksPermit = nowS < recovery.CopyFromS && recovery.Sample.CopyWaitS > 0;
+            var holdsCopies = lacksPermit && VolumeRates.IsBehind(in trial.State.Replicas[recovery.Node]);
             cursor.NextShareS = holdsCopies ? Math.Min(shareEndsS, recovery.CopyFromS) : shareEndsS;
             var count = recovery.Rates.WriteChanges(ref trial.State, nowS, shareBytesPerS, changes);
             if (count == 0 && holdsCopies == trial.State.HoldsCopies)
@@ -198,7 +199,7 @@ internal sealed class ChainTrial(ProtocolVersion version)
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
         static int RankOf(in Replica replica) => replica switch
         {
-            { Live: true } => 4,
+            _ when !VolumeRates.IsBehind(in replica) => 4,
             { Stage: SessionStage.Copy } => 0,
             { Stage: not SessionStage.None } => 1,
             { Present: true } => 2,

@@ -34,6 +34,12 @@ internal readonly struct VolumeRates
     public static bool NeedsCopy(in Replica replica) =>
         replica is { State: ReplicaState.NeedsRebuild or ReplicaState.Degraded, Present: true };
 
+    /// <summary>
+    /// Whether a node is a replica that is not yet live. Only then do its link and its limit on copies apply. A live replica or a primary
+    /// receives no backlog and no copy, so it must not slow those of the volume's other nodes.
+    /// </summary>
+    public static bool IsBehind(in Replica replica) => replica is { Live: false, State: not ReplicaState.Primary };
+
     /// <summary>The copy rate with which the trial starts. It decides for how long a reservation is worth keeping.</summary>
     public double ExpectedCopyBytesPerS(in ScenarioParameters own) =>
         Math.Min(_ownCopyBytesPerS, own.SharedBytesPerS + _crowdedCopyBytesPerS);
@@ -50,10 +56,9 @@ internal readonly struct VolumeRates
 
         ref var parameters = ref state.Parameters;
         ref readonly var replica = ref state.Replicas[_node];
-
-        // Once this replica is live, the rates concern only the volume's other nodes.
-        var replayPerS = replica.Live ? _ownReplayPerS : ReplayPerS(in state, shareBytesPerS);
-        var copyBytesPerS = replica.Live ? _ownCopyBytesPerS : CopyBytesPerS(in state, shareBytesPerS);
+        var isBehind = IsBehind(in replica);
+        var replayPerS = isBehind ? ReplayPerS(in state, shareBytesPerS) : _ownReplayPerS;
+        var copyBytesPerS = isBehind ? CopyBytesPerS(in state, shareBytesPerS) : _ownCopyBytesPerS;
         var count = 0;
         if (Differs(replayPerS, parameters.CatchupRatePerS, isUnused: replica.Stage == SessionStage.Copy))
         {

@@ -126,7 +126,7 @@ internal sealed class VolumeTrial(int number, VolumeScenario drawn)
         {
             var count = _rates.WriteChanges(ref State, nowS, shareBytesPerS, faults);
             var lacksPermit = Permit is CopyPermit.Lacking or CopyPermit.Requested;
-            var holdsCopies = lacksPermit && !Replica.Live;
+            var holdsCopies = lacksPermit && VolumeRates.IsBehind(in Replica);
             if (holdsCopies != State.HoldsCopies)
             {
                 trial.HoldCopies(holdsCopies, nowS);

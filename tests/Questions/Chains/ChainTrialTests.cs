@@ -2,6 +2,7 @@ using WalSweep.Questions.Chains;
 using WalSweep.Questions.Fleet;
 using WalSweep.Questions.Nodes;
 using WalSweep.Tests.Questions.Fleet;
+using WalSweep.Tests.Questions.Nodes;
 
 namespace WalSweep.Tests.Questions.Chains;
 
@@ -83,6 +84,20 @@ public sealed class ChainTrialTests
         }
 
         Assert.InRange(compared, 50, int.MaxValue);
+    }
+
+    [Theory]
+    [InlineData]
+    [InlineData("bandwidth=none", "copies_at_once=1")]
+    public void A_nodes_limits_do_not_slow_the_copies_that_its_primary_sends(params string[] settings)
+    {
+        var source = SourceOf(FleetRun.Read(DrawnNodeTests.ResumingPrimaries, settings), ProtocolVersion.V2);
+        var onPrimary = source.Kinds.Single(kind => kind.Experiment.Role == FleetRole.Primary);
+        var incident = source.First(onPrimary, new ChainDraws(1, 0, index: 0, count: 1), out var own);
+
+        var outcome = new ChainTrial(ProtocolVersion.V2).Begin(in own, incident).Record.Outcome;
+
+        Assert.InRange(outcome.WithoutWritesS, 1030, 1050);
     }
 
     [Fact]

@@ -9,6 +9,17 @@ namespace WalSweep.Tests.Questions.Nodes;
 [Sampled]
 public sealed class DrawnNodeTests
 {
+    /// <summary>
+    /// Each primary restarts before its lease ends. Its two replicas then replay at 100 MB/s each, which is less than the writes. So V2
+    /// copies both, and writes stall for 100 GB ÷ 100 MB/s. A node has 30 volumes, which write 4.5 GB/s.
+    /// </summary>
+    internal const string ResumingPrimaries = """
+        { "name": "x", "protocols": ["v2"], "fleet": { "nodes": 4, "bandwidth": "5GB/s",
+          "classes": { "a": { "volumes": 40, "parameters": { "volume_bytes": "100GB", "write_rate": "150MB/s", "lease_timeout": "1min",
+            "catchup_rate": "200MB/s", "rebuild_rate": "200MB/s" } } },
+          "incidents": { "it": { "per_year": 1, "weather": { "outage": "30s", "restart_probability": 1 } } } } }
+        """;
+
     private static readonly string[] _tails = ["auto", "held", "streamed", "shared"];
 
     public static TheoryData<string> Versions => NodeTrialTests.Versions;
@@ -135,6 +146,22 @@ public sealed class DrawnNodeTests
                 (onNode.Ended, onNode.Rebuilds, onNode.WorstRecoveryS, onNode.WithoutWritesS, onNode.TransferredBytes));
             Assert.Equal(alone.Ended == Ending.Completed, double.IsFinite(volume.WholeS));
         }
+    }
+
+    [Theory]
+    [InlineData(5e9, All)]
+    [InlineData(All, 1)]
+    public void A_nodes_limits_do_not_slow_the_copies_that_its_primaries_send(double bandwidthBytesPerS, double copiesAtOnce)
+    {
+        var fleet = FleetRun.Read(ResumingPrimaries);
+        var source = new NodeSource(FleetPlan.Of(fleet).NodeAfter(fleet.Incidents[0]), ProtocolVersion.V2);
+
+        var node = Of(ProtocolVersion.V2, source.Draw(TestSample.Seed), bandwidthBytesPerS, copiesAtOnce: copiesAtOnce);
+
+        var primaries = node.Volumes.Where(volume => volume.Drawn.Group.Role == FleetRole.Primary).ToList();
+        Assert.Equal(10, primaries.Count);
+        Assert.All(primaries, volume => Assert.InRange(volume.Record.Outcome.WithoutWritesS, 1030, 1050));
+        Assert.True(double.IsFinite(node.Outcome.WholeS));
     }
 
     /// <summary>A replay carries its live writes. A copy under "shared" can lose progress, so it is left out.</summary>
