@@ -35,8 +35,9 @@ public sealed class ReadmeTests
         {
             string[] arguments = Arguments(command);
             Assert.Equal([], ErrorsOf(arguments));
+            var withoutOutputs = arguments.Where((_, place) => place == 0 || arguments[place - 1] != "--out");
             Assert.All(
-                arguments.Where(argument =>
+                withoutOutputs.Where(argument =>
                     argument.Contains('/', StringComparison.Ordinal) && !argument.EndsWith("/s", StringComparison.Ordinal)), path =>
                     Assert.True(path == leftBehind || File.Exists(Golden.PathOf(path)),
                         $"{command}: {path} is neither committed nor left by the first command"));
