@@ -7,6 +7,7 @@ using WalSweep.Slides;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Running;
+using WalSweep.Sweep.Space;
 
 namespace WalSweep.Cli;
 
@@ -97,11 +98,25 @@ internal sealed class WrittenComparison(ResultsLayout layout, ComparisonQuestion
 
     private IComparison Simulate(SweepConfig stored, long swept, CancellationToken stop)
     {
+        if (Typed is null && NeedsUnitsOfRates(stored))
+        {
+            throw new UsageException($"{CompareTerm.Option} {VolumeParameters.EntryBytes.Key}: a results folder does not say whether its "
+                + "rates were given in MB/s, and that decides the answer. Use run with your config instead.");
+        }
+
         var config = Typed?.EndingAt(stored.Count) ?? stored;
         _lab = new(stop);
         return InParallel.Within<IComparison>(request.Threads, () => question is GoalQuestion search
             ? GoalAnswer.Run(config, search, swept, _lab)
             : ValueComparison.Run(config, question, swept, _lab));
+    }
+
+    /// <summary>A config that varies or compares the size of entries cannot have its rates in MB/s.</summary>
+    private bool NeedsUnitsOfRates(SweepConfig stored)
+    {
+        var size = VolumeParameters.EntryBytes;
+        var isAsked = question.Keys.Any(key => key.Name == size.Key);
+        return isAsked && stored.Specs[size] is ConstantSpec && !stored.Compare.Any(term => term.Key == size.Key);
     }
 
     private void Give(IComparison comparison)

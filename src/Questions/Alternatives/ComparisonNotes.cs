@@ -112,7 +112,7 @@ internal static class ComparisonNotes
     }
 
     private static SpaceSpecs SpecsOf(ValueComparison comparison, ComparedRow row) =>
-        Change.SetAll(comparison.Sweep, row.Values).Specs.For(row.Version);
+        Change.SpecsAfter(comparison.Sweep, row.Version, row.Values);
 
     private static bool ExceedsDevice(ValueComparison comparison, ComparedRow row)
     {

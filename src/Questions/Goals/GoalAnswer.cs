@@ -133,7 +133,7 @@ internal sealed record GoalAnswer(SweepConfig Sweep, GoalQuestion Question, int 
         var (catchup, writes) = (VolumeParameters.CatchupRate, VolumeParameters.WriteRate);
         bool IsTooSlow(GoalRow row, SettingChange value)
         {
-            var specs = Change.SetAll(row.Search.Trials.Sweep, [value]).Specs.For(row.Version);
+            var specs = Change.SpecsAfter(row.Search.Trials.Sweep, row.Version, [value]);
             return specs.Support(catchup).Max < specs.Support(writes).Min;
         }
 

@@ -246,8 +246,10 @@ internal sealed class EmpiricalReader(ErrorList errors, NumberReader numbers, st
 
     private (double Min, double Max)? ReadBounds(ParameterDefinition definition, LocatedValue value)
     {
-        var min = value.Find(Min) is { } low ? numbers.Read(definition, low) : 0;
-        var max = value.Find(Max) is { } high ? numbers.Read(definition, high) : double.PositiveInfinity;
+        // A bound in MB/s does not make the values rates in bytes, so the shared reader must not count it.
+        var bounds = new NumberReader(errors) { EntryBytes = numbers.EntryBytes };
+        var min = value.Find(Min) is { } low ? bounds.Read(definition, low) : 0;
+        var max = value.Find(Max) is { } high ? bounds.Read(definition, high) : double.PositiveInfinity;
         if (min > max)
         {
             errors.Add(

@@ -124,6 +124,37 @@ public sealed class SetAnswerTests
         Assert.Equal([8000, 300], volumes.Select(specs => specs.Support(VolumeParameters.WriteRate).Max));
     }
 
+    [Fact]
+    public void A_bound_in_bytes_leaves_measured_entries_as_they_are()
+    {
+        using var folder = new TemporaryFolder();
+        File.WriteAllText(folder["iops.csv"], "writes\n100\n300\n");
+        File.WriteAllText(folder["x.json"], """
+            { "name": "x", "count": 1, "weather": { "outage": "1min" },
+              "parameters": { "write_rate": { "empirical": { "file": "iops.csv", "column": "writes", "unit": "/s", "max": "200MB/s" } } } }
+            """);
+
+        var changed = Change.SetAll(ConfigReader.Load(folder["x.json"]), [new SettingChange(VolumeParameters.EntryBytes, 512)]);
+
+        Assert.Equal(300, changed.Specs.Support(VolumeParameters.WriteRate).Max);
+    }
+
+    [Fact]
+    [Heavy]
+    public void A_results_folder_cannot_answer_for_another_entry_size()
+    {
+        using var folder = new TemporaryFolder();
+        File.WriteAllText(folder["x.json"], """
+            { "name": "x", "count": 50, "parameters": { "write_rate": "1MB/s" }, "weather": { "outage": "1min" } }
+            """);
+        Assert.Equal(ExitCode.Done, TestCli.Run("run", folder["x.json"], "--no-report", "--out", folder["out"]).ExitCode);
+
+        var (exitCode, _, errors) = TestCli.Run("report", folder["out"], "--compare", "entry_bytes", "--goal", "no_rebuild>=50%");
+
+        Assert.Equal(ExitCode.Usage, exitCode);
+        MessageAssert.Names(errors, "MB/s", "Use run");
+    }
+
     /// <summary>From 300 kB on, 30 MB/s are no more than the lower bound of 100 entries a second.</summary>
     [Fact]
     public void A_search_leaves_out_the_entry_sizes_that_set_refuses()

@@ -21,6 +21,14 @@ internal closed record Change
     /// <exception cref="ConfigException">A rate that was given in bytes is invalid with a new entry size.</exception>
     public static SweepConfig SetAll(SweepConfig sweep, IEnumerable<Change> changes) => changes.Aggregate(sweep, SetOne);
 
+    /// <summary>The settings that one version has after these changes.</summary>
+    /// <inheritdoc cref="SetAll" path="/exception"/>
+    public static SpaceSpecs SpecsAfter(SweepConfig sweep, ProtocolVersion version, IEnumerable<Change> changes)
+    {
+        var changed = SetAll(sweep.With([version]), changes);
+        return changed.Specs.For(changed.Protocols[0]);
+    }
+
     /// <summary>Such as "replicas 2 and durability sync_all".</summary>
     public static string Describe(IEnumerable<Change> changes) =>
         string.Join(" and ", changes.Select(change => $"{change.Key} {change.Text}"));
