@@ -47,7 +47,11 @@ internal readonly record struct WeighedResult(ExperimentResult Result, double We
         }
 
         var scenarios = (int)Math.Min(int.MaxValue, (long)size * parts.Count);
-        return new(scenarios, [.. measures.Select(measure => measure.Key)], [.. measures.Select(TotalOf)]) { IsWeighed = true };
+        return new(scenarios, [.. measures.Select(measure => measure.Key)], [.. measures.Select(TotalOf)])
+        {
+            IsWeighed = true,
+            MixedScenarios = parts.Sum(part => part.Result.Simulated),
+        };
     }
 
     /// <summary>Its interval is that of the smallest part's size, which a mix of such parts cannot exceed.</summary>

@@ -112,7 +112,7 @@ internal sealed partial record Goal(Measure Measure, double Limit, bool AllowsEq
     /// <paramref name="noun"/> is what a share counts. No sample shows that a goal always holds, so an absolute one says how many were
     /// <paramref name="tried"/>.
     /// </summary>
-    public string Describe(string noun, int tried)
+    public string Describe(string noun, long tried)
     {
         var (strict, orEqual) = Measure.IsMoreBetter ? ("over", "at least") : ("under", "at most");
         var bound = $"{(AllowsEqual ? orEqual : strict)} {LimitText}";

@@ -117,7 +117,7 @@ internal sealed record GoalQuestion : ComparisonQuestion
     /// </summary>
     public string Statement(string whose, string noun, GoalRow row)
     {
-        var clauses = Goals.Select(goal => goal.Describe(noun, row.Shown[0].ResultFor(goal.Measure).Scenarios));
+        var clauses = Goals.Select(goal => goal.Describe(noun, row.Shown[0].ResultFor(goal.Measure).Simulated));
         return $"{(Goals.Count == 1 ? "Goal" : "Goals")}{whose}: {string.Join(", and ", clauses)}.";
     }
 
@@ -128,7 +128,10 @@ internal sealed record GoalQuestion : ComparisonQuestion
     public int SizeFor(SweepConfig sweep, long swept)
     {
         var usual = Math.Max(ValueComparison.SizeFor(sweep, swept), Math.Clamp(WantedScenarios, LeastScenarios, MostFor(sweep)));
-        return (int)(Goals.Exists(goal => goal.IsAbsolute) ? Math.Max(usual, Math.Min(swept, _mostScenarios)) : usual);
+
+        // Unless the sweep has failovers, lost writes come from the safety test, which has its own size.
+        var needsAll = Goals.Exists(goal => goal.IsAbsolute && (goal.Measure != Measure.Lost || sweep.CanLosePrimary));
+        return (int)(needsAll ? Math.Max(usual, Math.Min(swept, _mostScenarios)) : usual);
     }
 
     /// <summary>A note if an absolute goal depends on the size of the sample, because a distribution has no upper end.</summary>

@@ -21,8 +21,14 @@ internal sealed record ExperimentResult(int Scenarios, string[] Keys, Total[] To
     /// <summary>Null unless the experiment has <see cref="Experiment.SpreadOf"/>. It is not saved.</summary>
     internal (double Value, long Count)[]? Spread { get; init; }
 
+    /// <summary>For a weighed mix of results, how many scenarios its parts have together. It is not saved.</summary>
+    internal long? MixedScenarios { get; init; }
+
     /// <summary>Whether it is a weighed mix of results, whose counts are rounded. It is not saved.</summary>
     internal bool IsWeighed { get; init; }
+
+    /// <summary>How many scenarios were really simulated for it.</summary>
+    internal long Simulated => MixedScenarios ?? Scenarios;
 
     /// <summary>Less is better. See <see cref="Shown"/> for the number that people see.</summary>
     public double this[Measure measure] => TotalOf(measure).Estimate.Value;
