@@ -18,7 +18,7 @@ internal static class ComparisonPage
         img.narrow{width:calc(100% + 1.5rem);border:0}
         figcaption a{margin-left:1rem}
         /* These columns are off a phone's screen, where a wrapped text would only leave gaps between the rows. */
-        @media screen{td:nth-child(n+5){white-space:nowrap}}
+        @media screen and (max-width:45rem){td:nth-child(n+5){white-space:nowrap}}
         """;
 
     /// <summary><paramref name="slideSvg"/> is null without a slide.</summary>

@@ -162,7 +162,7 @@ internal sealed class Explorer(
                 warning => warning),
             ["run"] = command(["run", word, .. sets, "--count", Invariant(request.Count), "--out", folder]),
         };
-        if (cluster is not null && map!.Point is (double across, double up))
+        if (cluster is not null && map is { Point: (double across, double up) })
         {
             var replay = SweepReplay.OfPoint(cluster.ScenarioAt(across, up), word);
             var story = TrialStory.For(replay, replay.Protocols);

@@ -82,8 +82,8 @@ internal sealed class WriteStops
 
     /// <summary>The answer's table has a share of stalls too. It can be far smaller, so this says what each counts.</summary>
     private string SayShare(string cause) =>
-        $"{cause} stalls writes for most of the outage in {NumberText.Percent(Share)} of all outages, short ones too. "
-        + $"The table has the share of all {SweepFindings.NounOf(_config)}s that stall writes for over 1\u00a0min.";
+        $"{cause} stalls writes in {NumberText.Percent(Share)} of the outages, short ones too. "
+        + $"The table counts only the {SweepFindings.NounOf(_config)}s with a stall of over 1\u00a0min.";
 }
 
 internal sealed record WriteStopStudy(SweepConfig Sweep) : IStudy<WriteStops?>

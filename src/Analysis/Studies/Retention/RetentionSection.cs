@@ -17,6 +17,9 @@ internal static class RetentionSection
     /// <summary>The curve ends at the WAL device. It says what more retention buys only if it goes this many times further.</summary>
     private const double _leastReach = 2;
 
+    /// <summary>Rounding down leaves this share of the largest retention that fits. A smaller advice has another reason.</summary>
+    private const double _leastAfterRounding = 0.85;
+
     /// <summary>An axis goes this many times beyond its first and last value.</summary>
     private const double _roomBeside = 1.4;
 
@@ -117,7 +120,7 @@ internal static class RetentionSection
         var (leastDeviceBytes, mostDeviceBytes) = limits.Config.Specs.For(limits.Version).Support(VolumeParameters.WalCapacityBytes);
         var device = $"the {(leastDeviceBytes < mostDeviceBytes ? "smallest " : "")}WAL device ({NumberText.Bytes(leastDeviceBytes)})";
         var isAdvised = limits.ChangesOf(V2Limit.Retention).Count > 0;
-        var isNearDevice = _leastReach * chosen.At > ChangeSet.MostOfDevice * leastDeviceBytes;
+        var isNearDevice = chosen.At > _leastAfterRounding * ChangeSet.MostOfDevice * leastDeviceBytes;
         var isBoundByDevice = isAdvised && isNearDevice && chosen.At < leastDeviceBytes;
         var isSlowerWithMore = Margins.IsLonger(best[Measure.CompletedRecovery], chosen[Measure.CompletedRecovery]);
         var fitting = isBoundByDevice ? ", as far as it fits" : $", as far as it fits {device}";

@@ -49,8 +49,10 @@ internal static class OutcomeSection
             return $"{main.Label} {card.Rows[0].Label} in {card.Rows[0].TextOf(main)} of {findings.Noun}s";
         }
 
+        // The rules decide the control plane's row, not the config. So it comes last, or it would be the main cost of every sweep.
         var rows = card.Rows.Where(row => row.Noun.Length > 0)
-            .OrderBy(row => Array.IndexOf(_byImportance, row.Measure))
+            .OrderBy(row => row.Name == Scorecard.ControlPlaneRow)
+            .ThenBy(row => Array.IndexOf(_byImportance, row.Measure))
             .ThenByDescending(row => Math.Abs(row.Of(main).Value - row.Of(rival).Value))
             .ToList();
         string? Say(ScoreRow? row, string ofHarm, string ofGoodShare) => row is null ? null

@@ -34,7 +34,7 @@ internal sealed record ScoreRow(string Name, string Group, string Label, string 
 /// <summary>The same rows for every sweep, whoever wins. So no rule can leave out a cost.</summary>
 internal sealed class Scorecard(SweepFindings findings)
 {
-    internal const string SharedLinkRow = "not_recovered_shared", Failovers = "failovers";
+    internal const string SharedLinkRow = "not_recovered_shared", ControlPlaneRow = "write_stall_control_outage", Failovers = "failovers";
 
     /// <summary>A number this close to the best or the worst shares its mark. Otherwise 1021 GiB would get a cross, but not 1015.</summary>
     private const double _near = 0.1;
@@ -92,7 +92,7 @@ internal sealed class Scorecard(SweepFindings findings)
             lines.Add(new(row.Label, IsHeading: !isInGroup, versions.ConvertAll(one => CellOf(row, one))));
         }
 
-        return new(versions.ConvertAll(version => version.Label), lines) { LegendNote = $"(within {NumberText.Percent(_near)})" };
+        return new(versions.ConvertAll(version => version.Label), lines) { LegendNote = "(or nearly)" };
     }
 
     private IEnumerable<ScoreRow> ListRows()
@@ -118,10 +118,8 @@ internal sealed class Scorecard(SweepFindings findings)
 
         yield return Swept(Measure.WriteStall, "stalls writes over a minute", "write stalls");
         yield return Swept(Measure.PeakWal, $"{Measure.PeakWal.Heading}, at worst", Measure.PeakWal.Heading);
-
-        // The rules decide this row, not the config. In a title it would be the main cost of nearly every sweep.
         yield return new(
-            "write_stall_control_outage", Group: "", "Control plane down: stalls", Noun: "", Measure.WriteStall,
+            ControlPlaneRow, Group: "", "Control plane down: stalls", "write stalls without a control plane", Measure.WriteStall,
             version => In(version, scores => scores.WithoutControlPlane, Measure.WriteStall));
         yield return new(
             "no_rebuild_restart", Group: "", "Primary restarts: no rebuild", "restarts without a rebuild", Measure.NoRebuild,

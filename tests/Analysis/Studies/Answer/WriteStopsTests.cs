@@ -19,8 +19,8 @@ public sealed class WriteStopsTests : IDisposable
     [InlineData("sync_all", 2, 0, "Under sync_all, V2 stalls writes for the whole outage.")]
     [InlineData(
         "sync_quorum", 2, 1,
-        "sync_quorum stalls writes for most of the outage in 100\u00a0% of all outages, short ones too. "
-        + "The table has the share of all outages that stall writes for over 1\u00a0min.")]
+        "sync_quorum stalls writes in 100\u00a0% of the outages, short ones too. "
+        + "The table counts only the outages with a stall of over 1\u00a0min.")]
     public void The_finding_names_the_mode_that_stalls_writes(string mode, int replicas, int together, string expected) =>
         Assert.Equal(expected, Find(mode, replicas, together)!.Fact);
 
