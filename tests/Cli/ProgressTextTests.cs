@@ -25,4 +25,18 @@ public sealed class ProgressTextTests
 
         Assert.Equal("6.0 % 60/1k scenarios 1/s eta 16 min\n12.0 % 120/1k scenarios 1/s eta 15 min\n", log.ToString());
     }
+
+    [Fact]
+    public void The_work_goes_on_if_the_terminal_of_its_bar_is_gone()
+    {
+        var gone = new StreamWriter(Stream.Null);
+        gone.Dispose();
+        static string Work(IShownProgress progress)
+        {
+            progress.Say("halfway");
+            return "done";
+        }
+
+        Assert.Equal("done", ProgressDisplay.Show(gone, isTerminal: true, Work));
+    }
 }

@@ -21,8 +21,12 @@ internal static class ProgressDisplay
             return work(new PlainLines(errors));
         }
 
-        // Spectre honours NO_COLOR and TERM. By itself, it would draw no bar if standard output is redirected.
-        var console = AnsiConsole.Create(new() { Out = new AnsiConsoleOutput(errors), Interactive = InteractionSupport.Yes });
+        // Spectre honours NO_COLOR and TERM, but must see the stream itself to ask Windows about it.
+        var hasAnsi = AnsiConsole.Create(new() { Out = new AnsiConsoleOutput(errors) }).Profile.Capabilities.Ansi;
+        var ansi = hasAnsi ? AnsiSupport.Yes : AnsiSupport.No;
+
+        // By itself, it would draw no bar if standard output is redirected.
+        var console = AnsiConsole.Create(new() { Out = new LenientOutput(errors), Ansi = ansi, Interactive = InteractionSupport.Yes });
         return console.Progress()
             .AutoClear(true)
             .Columns(new ProgressBarColumn(), new TaskDescriptionColumn { Alignment = Justify.Left })
@@ -64,11 +68,27 @@ internal static class ProgressDisplay
         }
     }
 
+    /// <summary>Spectre draws on a thread of its own, where a failed write would end the process.</summary>
+    private sealed class LenientOutput(TextWriter terminal) : IAnsiConsoleOutput
+    {
+        private readonly AnsiConsoleOutput _output = new(terminal);
+
+        public TextWriter Writer { get; } = new LenientWriter(terminal);
+
+        public bool IsTerminal => _output.IsTerminal;
+
+        public int Width => _output.Width;
+
+        public int Height => _output.Height;
+
+        public void SetEncoding(Encoding encoding) => _output.SetEncoding(encoding);
+    }
+
     private sealed class Bar(IAnsiConsole console, ProgressTask task) : IShownProgress
     {
         public TimeSpan Interval => TimeSpan.FromMilliseconds(200);
 
-        public void Say(string line) => MessageWriter.Try(() => console.WriteLine(TerminalText.Plain(line)));
+        public void Say(string line) => console.WriteLine(TerminalText.Plain(line));
 
         public void Report(in RunProgress progress)
         {

@@ -39,21 +39,28 @@ internal static class TerminalText
         is not (UnicodeCategory.Control or UnicodeCategory.Format or UnicodeCategory.LineSeparator or UnicodeCategory.ParagraphSeparator);
 }
 
-/// <summary>Escapes messages with <see cref="TerminalText"/>. Ignores write errors, so that the work continues.</summary>
-internal sealed class MessageWriter(TextWriter inner) : TextWriter
+/// <summary>Escapes messages with <see cref="TerminalText"/>.</summary>
+internal sealed class MessageWriter(TextWriter inner) : LenientWriter(inner)
+{
+    public override void Write(string? value) => base.Write(TerminalText.Plain(value ?? ""));
+
+    public override void WriteLine(string? value) => base.WriteLine(TerminalText.Plain(value ?? ""));
+}
+
+/// <summary>Ignores write errors, so that the work continues if its terminal is gone.</summary>
+internal class LenientWriter(TextWriter inner) : TextWriter
 {
     public override Encoding Encoding => inner.Encoding;
 
     public override void Write(char value) => Write(value.ToString());
 
-    public override void Write(string? value) => Try(() => inner.Write(TerminalText.Plain(value ?? "")));
+    public override void Write(string? value) => Try(() => inner.Write(value));
 
     public override void WriteLine() => Try(inner.WriteLine);
 
-    public override void WriteLine(string? value) => Try(() => inner.WriteLine(TerminalText.Plain(value ?? "")));
+    public override void WriteLine(string? value) => Try(() => inner.WriteLine(value));
 
-    /// <summary>Prints, unless the stream is gone.</summary>
-    public static void Try(Action write)
+    private static void Try(Action write)
     {
         try
         {
