@@ -1,3 +1,5 @@
+using WalSweep.Analysis.Counting;
+
 namespace WalSweep.Questions.Sizing;
 
 /// <summary>
@@ -81,7 +83,7 @@ internal struct LeastRetention(ProtocolVersion version, double tolerance)
     /// </summary>
     private Cause FindObstacle(ReadOnlySpan<Fault> timeline)
     {
-        var reason = _state.Result.Reason;
+        var reason = LastCause(timeline);
         if (_state.Result.Ended == Ending.Completed || _state.Result.Rebuilds == 0)
         {
             return reason;
@@ -90,8 +92,11 @@ internal struct LeastRetention(ProtocolVersion version, double tolerance)
         _parameters.RebuildTail = RebuildTail.Streamed;
         _parameters.RebuildReservationTtlS = double.PositiveInfinity;
         var isCopied = !IsEnough(MostBytes, timeline) && _state.Result.Ended == Ending.Completed;
-        return isCopied && _state.Result.Reason != Cause.CopyingFaster ? _state.Result.Reason : reason;
+        return isCopied && _state.Result.Reason != Cause.CopyingFaster ? LastCause(timeline) : reason;
     }
+
+    private readonly Cause LastCause(ReadOnlySpan<Fault> timeline) =>
+        DecidingCause.Of(version, new Scenario(in _parameters, timeline), _state.Result.Reason).Cause;
 
     /// <summary>A reservation that ends early only shows as missing WAL. Rerunning with all WAL retained shows why it ended.</summary>
     private Cause FindDeviceObstacle(ReadOnlySpan<Fault> timeline)

@@ -67,7 +67,7 @@ internal sealed class ClusterTrials
     {
         var outcome = Run(_across.ValueAt(place.X), _up.ValueAt(place.Y));
         var burstFactor = _values[WeatherParameters.BurstProbability] == 1 ? _values[WeatherParameters.BurstFactor] : double.NaN;
-        return new(place, _parameters, _values[WeatherParameters.Outage], burstFactor, outcome) { Cause = LastCause().Cause };
+        return new(place, _parameters, _values[WeatherParameters.Outage], burstFactor, outcome);
     }
 
     private void Draw(double across, double up)
@@ -113,9 +113,6 @@ internal sealed class ClusterTrials
 internal sealed record MapPoint(PointPx Place, ScenarioParameters Settings, double OutageS, double BurstFactor, Outcome Outcome)
 {
     internal int Kind { get; } = PointKind.Of(in Outcome);
-
-    /// <summary>See <see cref="DecidingCause"/>.</summary>
-    internal Cause Cause { get; init; }
 
     internal double MissedBytes => Outcome.BacklogEntries * Settings.EntryBytes;
 

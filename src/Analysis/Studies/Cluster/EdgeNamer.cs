@@ -132,9 +132,10 @@ internal sealed class EdgeNamer(ClusterTrials trials, Outlines outlines, IReadOn
             return new("writes start to wait", "writes start to wait");
         }
 
+        Cause CauseBeyond(LinePiece piece) =>
+            trials.PointAt(Beside(piece.From, piece.To, -1)).Kind == edge.Right ? trials.LastCause().Cause : Cause.Recovered;
         var causes = Polyline.PiecesOf(stretch).TakeWhile(_ => !trials.IsExhausted)
-            .Select(piece => trials.PointAt(Beside(piece.From, piece.To, -1))).Where(point => point.Kind == edge.Right)
-            .CountBy(point => point.Cause).Where(cause => cause.Key != Cause.Recovered).OrderByDescending(cause => cause.Value);
+            .CountBy(CauseBeyond).Where(cause => cause.Key != Cause.Recovered).OrderByDescending(cause => cause.Value);
         var words = causes.Select(cause => CauseWords.Of(cause.Key)).FirstOrDefault($"the replica is {PointKind.LabelOf(edge.Right)}");
         return new(words, words);
     }

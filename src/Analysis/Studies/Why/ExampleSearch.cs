@@ -147,6 +147,9 @@ internal static class ExampleSearch
         return $"{question.Version.Label} {what}{(causes.Count == 0 ? "" : $": {string.Join(", and then ", causes)}")}.";
     }
 
+    private static Episode AtSameAddress(Episode episode) =>
+        episode.End == FaultKind.RestartNewAddress ? episode with { End = FaultKind.RestartSameAddress } : episode;
+
     /// <summary>The simplest example whose event has the same cause, and its trials; null if the original lacks the event.</summary>
     private static (Example Example, TrialPair Trials)? Shrink(Question question, Example example)
     {
@@ -157,6 +160,17 @@ internal static class ExampleSearch
         }
 
         var leastSeverity = Math.Min(question.SeverityOf(first) / 2, _enoughSeverity);
+
+        // An old address is the cause only if the harm does not happen without it.
+        if (question.CausesOf(first) is (Cause.StaleAddress, _) or (_, Cause.StaleAddress))
+        {
+            var unmoved = example with { Episodes = example.Episodes.ConvertAll(AtSameAddress) };
+            if (question.Run(unmoved, ref state) is { } same && question.SeverityOf(same) >= leastSeverity)
+            {
+                (example, first) = (unmoved, same);
+            }
+        }
+
         bool Shows(Example candidate) => question.Run(candidate, ref state) is { } trials
             && question.SeverityOf(trials) >= leastSeverity && question.CausesOf(trials) == question.CausesOf(first);
         var simplest = new Shrinker(example, Shows).Shrink(keepsParameters: false);

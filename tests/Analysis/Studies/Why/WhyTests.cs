@@ -39,6 +39,22 @@ public sealed class WhyTests
         Assert.InRange(timeline.Length, 2, 4);
     }
 
+    /// <summary>The backlog always fits the retention, but V1.5 keeps it for only 5 min.</summary>
+    [Fact]
+    [Heavy]
+    public void An_old_address_is_not_blamed_for_a_rebuild_that_happens_without_it()
+    {
+        var config = Config("""
+            "parameters": { "write_rate": "100/s", "retention_bytes": "4GiB" },
+            "weather": { "outage": { "uniform": ["9min", "11min"] }, "restart_probability": 1, "address_change_probability": 1 }
+            """);
+
+        var examples = WeakSpot.Find(config, ProtocolVersion.V15, "rebuilt").FoundExamples;
+
+        Assert.NotEmpty(examples);
+        Assert.All(examples, example => MessageAssert.Has("the WAL that the replica needs is no longer kept", example.Text));
+    }
+
     /// <summary>An experiment adds the same trials up in blocks, by code that <c>why</c> does not use.</summary>
     [Theory]
     [InlineData("disks", 7)]
