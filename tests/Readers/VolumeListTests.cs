@@ -88,12 +88,13 @@ public sealed partial class VolumeListTests : IDisposable
 
     /// <summary>Each node has a copy of each shard, so a server has only one of the two rows.</summary>
     [Theory]
-    [InlineData("95gb", "5120mb")]
-    [InlineData("102005473280", "5368709120")]
-    public void Elasticsearch_lists_shards_with_their_nodes(string large, string small)
+    [InlineData("95gb", "5120mb", "node")]
+    [InlineData("102005473280", "5368709120", "node")]
+    [InlineData("95gb", "5120mb", "machine")]
+    public void Elasticsearch_lists_shards_with_their_nodes(string large, string small, string node)
     {
         var (exitCode, errors) = Run($"""
-            index shard prirep state         docs        store ip        node
+            index shard prirep state         docs        store ip        {node}
             mail      0 p      STARTED    7300211 {large,12} 192.0.2.7 es-1
             mail      0 r      STARTED    7300211 {large,12} 192.0.2.8 es-2
             tags      0 p      STARTED      90412 {small,12} 192.0.2.8 es-2

@@ -108,7 +108,7 @@ internal sealed class VolumeList(LogTable table, VolumeRequest request, VolumeCo
     {
         int FirstNamed(params string[] names) => names.SelectMany(wanted => table.Columns.Where(column =>
             table.WordsOf(column) is [var word, .. var rest] && word == wanted && rest is [] or ["name" or "id"])).FirstOrDefault(-1);
-        var host = FirstNamed("host", "hostname", "node", "server", "osd", "replica");
+        var host = FirstNamed("host", "hostname", "node", "server", "osd", "replica", "ip");
         var name = FirstNamed("volume", "resource", "image", "pvc", "disk", "lv", "name");
         var taken = _rows.FindAll(row => row.Filter is null);
         bool HasSeveralHosts(IEnumerable<VolumeRow> rows) => rows.DistinctBy(row => row.Cells[host]).Skip(1).Any();
