@@ -44,6 +44,15 @@ public sealed class GoalOptionTests : IDisposable
         Assert.False(Path.Exists(_folder["out"]));
     }
 
+    /// <summary>A lease that is a multiple of the time without a primary is invalid in the safety test.</summary>
+    [Fact]
+    public void A_goal_on_lost_writes_is_refused_if_they_cannot_be_tested()
+    {
+        const string Lease = """lease_timeout={ "of": "primary_loss", "times": 10 }""";
+        var (_, errors) = TestCli.Expect(ExitCode.Usage, [.. Run, "--set", Lease, "--compare", "outage", "--goal", "lost_writes=0"]);
+        MessageAssert.InOrder(errors, "--goal: ", "lost writes cannot be tested", "lease_timeout");
+    }
+
     [Fact]
     [Heavy]
     public void A_met_goal_writes_the_tried_values_and_a_page_with_its_curve()

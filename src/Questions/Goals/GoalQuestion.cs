@@ -100,6 +100,8 @@ internal sealed record GoalQuestion : ComparisonQuestion
                 $"it finds the values itself, so write {CompareTerm.Option} {key.Name} alone",
             _ when goals.CountBy(goal => goal.Measure).FirstOrDefault(same => same.Value > 1).Key is { } twice =>
                 $"{twice.Heading} has two goals. Keep the stricter one",
+            _ when goals.Exists(goal => goal.Measure == Measure.Lost) && SafetyTestConfig.ObstacleOf(sweep) is { } obstacle =>
+                $"lost writes cannot be tested, because {obstacle}",
             _ => null,
         };
         if (problem is not null)

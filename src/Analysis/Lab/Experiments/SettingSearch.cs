@@ -91,16 +91,22 @@ internal sealed class SettingSearch
     {
         int? PastGaps(int edge, int innermost)
         {
-            int? safe = edge;
-            var index = edge;
-            while (index != innermost && (safe is null || AreNear(safe.Value, index)))
+            var inward = Math.Sign(innermost - edge);
+            var (index, isInGap) = (edge, false);
+            while (index != innermost && (isInGap || AreNear(edge, index)))
             {
-                index += Math.Sign(innermost - edge);
-                var isPassing = safe is null ? passes(Values[index]) : mayPass(Values[index]);
-                safe = isPassing ? safe ?? index : null;
+                index += inward;
+                if (!isInGap)
+                {
+                    isInGap = !mayPass(Values[index]);
+                }
+                else if (passes(Values[index]))
+                {
+                    (edge, isInGap) = (index, false);
+                }
             }
 
-            return safe;
+            return isInGap ? null : edge;
         }
 
         if ((range.First == 0 ? 0 : PastGaps(range.First, range.Last)) is not { } first)
