@@ -26,7 +26,8 @@ internal static class ScenarioWarnings
             catchupPerS <= writePerS && !OneOutageBlocksWrites(in p),
             "no replica can catch up, not even after a rebuild, unless the copy is streamed: "
                 + $"catchup_rate is {Number(catchupPerS)}/s, and clients write "
-                + $"{Number(writePerS)}/s{(p.MinWriteShare * writePerS < catchupPerS ? "; only pacing writes (V2.3) can help" : "")}");
+                + $"{Number(writePerS)}/s"
+                + (p.MinWriteShare * writePerS < catchupPerS ? "; only pacing writes (see min_write_share) can help" : ""));
         Warn(
             p.RetentionBytes < p.CheckpointWindowBytes,
             "retention_bytes has no effect below checkpoint_window, which is always kept; retention_bytes is "

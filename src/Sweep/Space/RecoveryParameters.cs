@@ -56,7 +56,7 @@ internal static class RecoveryParameters
 
     internal static readonly ParameterDefinition MinWriteShare = _all.Add(
         80, "min_write_share", UnitKind.Ratio, new((ref p) => ref p.MinWriteShare),
-        "The least share of the offered writes that a version admits while it paces them for a recovery, as V2.2 and V2.3 do. "
+        "The least share of the offered writes that a version admits while it paces them for a recovery. Only earlier designs do that. "
         + "At 1 it never paces them. A full WAL device or a stalled commit can still hold them up.");
 
     internal static readonly ParameterDefinition RateEstimate = _all.Add(
@@ -109,7 +109,7 @@ internal static class RecoveryParameters
 
     public static readonly ParameterDefinition RebuildAttempts = _all.Add(
         33, "rebuild_attempts", UnitKind.Count, 1, 1e6, new((ref p) => ref p.RebuildAttempts),
-        "Failed rebuilds after which a replica is given up. V2 amended, V2.2 and V2.3 wait for rebuild_backoff instead, and try again. "
+        "Failed rebuilds after which a replica is given up. Some earlier designs wait for rebuild_backoff instead, and try again. "
         + "Rebuilds that a fault cuts off do not count.", allowsNone: true);
 
     public static readonly ParameterDefinition RebuildBackoff = _all.Add(
