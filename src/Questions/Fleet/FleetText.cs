@@ -8,7 +8,7 @@ namespace WalSweep.Questions.Fleet;
 internal static class FleetText
 {
     private const int _mostInSentence = 4;
-    private const string _stranded = "A replica never recovers", _under = "under\u00a0";
+    private const string _stranded = "A replica fails to recover", _under = "under\u00a0";
 
     /// <summary>A number of events in a year, with two digits.</summary>
     public static string Count(double count) => count switch
@@ -75,7 +75,7 @@ internal static class FleetText
             .. CostOfFewest(years),
             .. study.AsConfigured is { } before ? [BeforeGoal(before)] : Array.Empty<string>(),
             .. CauseOfRebuilds(Explained(study)),
-            .. OnHarm("If writes share the copy's link, a replica never recovers a further", study.Years, Stranded),
+            .. OnHarm("If writes share the copy's link, a replica fails to recover a further", study.Years, Stranded),
             .. study.Fleet.LeftOut.Count == 0 ? Array.Empty<string>() : [$"Not included: {Few(study.Fleet.LeftOut)}."],
         ];
     }

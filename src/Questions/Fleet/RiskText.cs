@@ -98,7 +98,7 @@ internal sealed class RiskText(FleetStudy study)
         var classes = year.ByClass.ToList();
         var most = classes.MaxBy(one => one.Sum(harm.Measure))!;
         var (name, share) = (most.Parts[0].Experiment.Class.Name, Math.Min(1, most.Sum(harm.Measure) / year.Sum(harm.Measure)));
-        var where = classes.Count > 1 ? $" Of all of them, {NumberText.Percent(share)} are in {name}." : "";
+        var where = classes.Count > 1 ? $" The class {name} has {NumberText.Percent(share)} of {harm.Cases}." : "";
         return $"Under {year.Name}, {NumberText.Percent(chain.Share)} of {harm.Cases} follow {chain.InWords}.{where}";
     }
 

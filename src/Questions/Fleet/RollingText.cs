@@ -32,13 +32,15 @@ internal sealed class RollingText(FleetStudy study, Incident incident)
         get
         {
             var years = FleetText.Featured(study).Except(AsFastAsMain).ToList();
-            string Under(FleetYear year) => year.Condition.Length > 0 && !study.HasGoal ? $"with {year.Condition}" : $"under {year.Name}";
+            var isCompared = Main.Condition.Length > 0 && !study.HasGoal;
+            string Under(FleetYear year) => isCompared ? $"with {year.Condition}" : $"under {year.Name}";
             var (ending, endless) = (years.FindAll(Ends), years.FindAll(year => !Ends(year)));
             var takes = $"takes {FleetText.Joined(ending.ConvertAll(year => $"{Time(year)} {Under(year)}"))}";
             var never = $"never ends {DisplayText.Listed(endless.Select(Under))}";
             var times = ending.Count == 0 ? never : endless.Count == 0 ? takes : $"{never}. It {takes}";
             var more = Roomy is { } roomy ? $" With more retention, V2 needs {Time(roomy)}." : "";
-            return $"A rolling {incident.Name} {times}.{more}";
+            var start = isCompared ? $"Under {study.Main.Label}, a" : "A";
+            return $"{start} rolling {incident.Name} {times}.{more}";
         }
     }
 

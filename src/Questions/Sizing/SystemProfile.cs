@@ -105,15 +105,15 @@ internal sealed partial record SystemProfile
     public string HowToMeasure(double outageS = 0)
     {
         const string Start = "Measure the log, not the clients' data.";
-        var run = OperatingSystem.IsWindows() ? "Run it at peak load, in PowerShell:" : "Run it at peak load:";
+        var run = $"Run it at peak load{(OperatingSystem.IsWindows() ? ", in PowerShell" : "")}:\n    ";
         if (Measure is var (shell, powerShell))
         {
-            return $"{Start} This command prints its rate after a minute. {run} {(OperatingSystem.IsWindows() ? powerShell : shell)}";
+            return $"{Start} This command prints its rate after a minute. {run}{(OperatingSystem.IsWindows() ? powerShell : shell)}";
         }
 
         var seconds = (int)Math.Ceiling(Math.Min(outageS > 0 ? outageS : 600, 86_400));
         return $"{Start} This command records the WAL position, usually for {SizeText.Duration(seconds + 600)}, or until Ctrl+C. "
-            + $"Then add --writes {MeasuringLines.PositionsFile}. {run} {MeasuringLines.Postgres(seconds)}";
+            + $"Then add --writes {MeasuringLines.PositionsFile}. {run}{MeasuringLines.Postgres(seconds)}";
     }
 
     /// <summary>Rounds up to a size that the server accepts.</summary>

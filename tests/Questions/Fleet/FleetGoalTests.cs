@@ -64,7 +64,7 @@ public sealed class FleetGoalTests
         Assert.InRange(own.Search.Edges[0].Number, 10e6, 20e6);
         Assert.InRange(shared.Search.Edges[0].Number, 80e6, 110e6);
         MessageAssert.Has(
-            "If writes share the copy's link, a replica never recovers a further …", string.Join('\n', FleetText.BesideRebuilds(study)));
+            "If writes share the copy's link, a replica fails to recover a further …", string.Join('\n', FleetText.BesideRebuilds(study)));
     }
 
     [Fact]

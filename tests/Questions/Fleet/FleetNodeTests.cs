@@ -44,6 +44,11 @@ public sealed class FleetNodeTests
         Assert.Equal(36 * 64 * Units.MiB, study.Years[0].WalBytes, tolerance: 36 * Units.MiB);
     }
 
+    [Fact]
+    public void A_comparison_names_the_version_whose_rolling_times_it_gives() => MessageAssert.Fits(
+        "Under V2, a rolling upgrade takes … with bandwidth …, and … with bandwidth ….",
+        FleetText.Headline(FleetRun.Of(FleetRun.Read(_rolling), "bandwidth=50MB/s,100MB/s")).Replace('\u00a0', ' '));
+
     /// <summary>600 upgrades of 17 h take 425 days.</summary>
     [Fact]
     public void A_year_without_room_for_its_rolling_incidents_counts_them_and_is_marked()

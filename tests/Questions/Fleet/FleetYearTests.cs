@@ -63,7 +63,7 @@ public sealed class FleetYearTests
         Assert.Equal(
             ("15", "15", "–", "–", "never"),
             (cells["rebuilds"], cells["never recover"], cells["data sent"], cells["recovering*"], cells["p99 recovery"]));
-        Assert.EndsWith("A replica never recovers 15 times a year under V2.", FleetText.Headline(study), StringComparison.Ordinal);
+        Assert.EndsWith("A replica fails to recover 15 times a year under V2.", FleetText.Headline(study), StringComparison.Ordinal);
     }
 
     [Fact]

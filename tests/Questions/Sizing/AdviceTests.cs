@@ -183,7 +183,7 @@ public sealed class AdviceTests
     [Fact]
     public void Without_a_rate_the_answer_ends_with_the_measuring_command() =>
         Assert.All(SystemProfiles.All, system => Assert.Matches(
-            "peak load(, in PowerShell)?: .*(psql .* -o wal-positions.csv|B/s.*r/60.*)$",
+            "peak load(, in PowerShell)?:\n    .*(psql .* -o wal-positions.csv|B/s.*r/60.*)$",
             TestCli.Run("size", "--system", system.Name).Errors.TrimEnd()));
 
     /// <summary>Configs may give lower values than the first releases allowed. Their distributions must not change with that.</summary>
