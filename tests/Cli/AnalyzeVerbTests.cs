@@ -27,7 +27,9 @@ public sealed class AnalyzeVerbTests
         var csv = Expect(ExitCode.Done, "analyze", folder["out"], "--format", "csv").Output.Split("\n\n").ToDictionary(
             table => table.Split('\n')[0][2..], table => table.TrimEnd('\n').Split('\n')[1..]);
 
-        Assert.Equal(["deciding", "scorecard", "limits", "steps", "rare", "summary", "causes", "safety-test", "v2-chart-points"], csv.Keys);
+        Assert.Equal(
+            ["deciding", "scorecard", "losses", "limits", "steps", "rare", "summary", "causes", "safety-test", "v2-chart-points"],
+            csv.Keys);
         var json = Expect(ExitCode.Done, "analyze", folder["out"], "--format", "json").Output.TrimEnd('\n').Split('\n')
             .Select(line => JsonDocument.Parse(line).RootElement).ToLookup(row => row.GetProperty("table").GetString()!);
         Assert.Equal(csv.Keys.Order(), json.Select(table => table.Key).Order());

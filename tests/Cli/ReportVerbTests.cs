@@ -11,7 +11,7 @@ public sealed class ReportVerbTests
     private static readonly string[] _files =
     [
         "boundary-break-even.svg", "boundary-examples.svg", "boundary-retention.svg", "causes.csv", "cluster-map.svg",
-        "deciding.csv", "index.html", "limits.csv", "limits.svg", "losses.svg", "lost-writes.svg", "outcomes.svg",
+        "deciding.csv", "index.html", "limits.csv", "limits.svg", "losses.csv", "losses.svg", "lost-writes.svg", "outcomes.svg",
         "rare.csv", "recovery.svg", "regions.svg", "review.pdf", "right-choice.svg", "safety-test.csv", "safety-test.json",
         "scorecard.csv",
         "slide-boundary-break-even.png", "slide-boundary-retention.png", "slide-build.png", "slide-limits.png", "slide-lost-writes.png",

@@ -86,7 +86,7 @@ public sealed class PublishedResultsTests
             $"never recovers in {Share("v1_5", "not_recovered")} of the scenarios under V1.5",
             $"in {Share("v1_5_patched", "not_recovered")} under V1.5 patched, and in none under V2",
             $"V2's share is {Share("v2", "not_recovered_shared")}",
-            $"no rebuild in {Share("v2", "no_rebuild")} of those scenarios, as V2 does, and V1.5 in {Share("v1_5", "no_rebuild")}",
+            $"no rebuild in {Share("v2", "no_rebuild")} of the scenarios, and V1.5 in {Share("v1_5", "no_rebuild")}",
             $"none in {Share("v2", "no_rebuild_restart")} of the scenarios, and V1.5 in {Share("v1_5", "no_rebuild_restart")}",
         ];
         Assert.All(sentences, sentence => AssertSays("README.md", sentence));

@@ -71,7 +71,7 @@ public sealed class StorySlideTests
         string[] all =
         [
             "no_rebuild", "not_recovered", "not_recovered_shared", "write_stall", "peak_wal", "write_stall_control_outage",
-            "no_rebuild_restart", "lost_writes", "unavailable_s_mean", "without_writes_s_mean", "safe",
+            "no_rebuild_restart", "lost_writes", "leaks", "unavailable_s_mean", "without_writes_s_mean", "safe",
         ];
         Assert.All([_rounds, _nvme, _wan], swept => Assert.Equal(all, RowsOf(swept.Value.Report.Findings)));
         Assert.Equal(all.Except(["not_recovered_shared"]), RowsOf(ReportOf("regions", 300, ConfigChange.OfVersions("v1,v1_5")).Findings));
@@ -110,7 +110,7 @@ public sealed class StorySlideTests
                 + "Mean downtime rises for reads (… s → … min), and falls for writes (… → … min)",
             section.Heading);
         MessageAssert.Has(
-            "With … GiB of retention, V2 needs no rebuild in …. V1.5 reaches … with its best settings, and stalls less often: … against …",
+            "With … GiB of retention, V2 needs no rebuild in … (9… % after a restart). Tuned V1.5 reaches …, and stalls less: … against …",
             section.Slide.Line);
         var shared = table.Lines.Single(line => line.Label == "the same on a shared link").Cells;
         var chase = ChaseSection.Of(findings)!.Slide!.Line;
@@ -121,6 +121,14 @@ public sealed class StorySlideTests
         Assert.Equal("Worst Worst Between Between Best", Ranks("the same on a shared link"));
         Assert.Equal("Worst Best Best Best Best", Ranks("stalls writes over a minute"));
     }
+
+    /// <summary>The first row has peaks of WAL in GiB, and the others shares of stranded replicas in percent.</summary>
+    [Theory]
+    [InlineData(49, 846, 1021, true)]
+    [InlineData(0.5, 1.0, 1.2, false)]
+    [InlineData(0.001, 20, 50, false)]
+    public void A_number_shares_the_cross_if_the_best_is_far_from_both(double best, double number, double worst, bool isNear) =>
+        Assert.Equal(isNear, worst <= number * Scorecard.NearTimes([best, number, worst]));
 
     /// <summary>No control plane fails in this config. V1.5 ignores its lease, and every version with a safe failover obeys it.</summary>
     [Fact]
@@ -148,7 +156,7 @@ public sealed class StorySlideTests
     [Fact]
     [Nightly]
     public void The_scorecard_says_that_it_omits_best_effort_and_gives_advice_that_needs_hardware() => MessageAssert.Has(
-        "V2 with the advised setup, under sync_quorum: write stall … → …. The last four rows omit best effort, which can lose writes.",
+        "V2 with the advised setup, under sync_quorum: write stall … → …. The last five rows omit best effort, which can lose writes.",
         OutcomeSection.Of(_failover.Value)!.Slide!.Line);
 
     /// <summary>A copy at 20 MiB/s never ends on a link that also carries 30 MiB/s of writes.</summary>
@@ -211,7 +219,7 @@ public sealed class StorySlideTests
             ((HarmBars)slide.Picture).Bars.Skip(1).Select(bar => (bar.Label, bar.Share)));
         MessageAssert.Names(slide.Line, "2 April 2026", $"writes never resume in {neverResume}");
         var ofV15 = NumberText.RarePercent(Lost(_v15));
-        MessageAssert.Fits($"V1.5 loses writes in {ofV15} of 3,000 failovers during an outage; …", slide.Title);
+        MessageAssert.Fits($"V1.5 loses writes in {ofV15} of 3,000 failovers soon after a replica drops out; …", slide.Title);
         Assert.EndsWith("V2 loses none, unless a disk dies", slide.Title, StringComparison.Ordinal);
     }
 

@@ -1,10 +1,10 @@
 namespace WalSweep.Analysis.Trials;
 
-/// <summary>Gives each scenario of a sweep a primary that fails during the outage.</summary>
+/// <summary>Gives each scenario of a sweep a primary that fails during the outage, or soon after a short one.</summary>
 internal static class SafetyTestConfig
 {
-    /// <summary>What people call the test. It is no plain failover, because a replica is already out.</summary>
-    internal const string Fault = "the primary fails during an outage";
+    /// <summary>What people call the test. It is no plain failover, because the replica may still be out.</summary>
+    internal const string Fault = "the primary fails soon after a replica";
 
     /// <summary>Half of the failures are isolations, and half of those partitions. Half of the crashes destroy the disk.</summary>
     internal static readonly Dictionary<ParameterDefinition, ParameterSpec> Weather = new()

@@ -60,7 +60,7 @@ internal static class AnswerWarnings
         if (test is { Obstacle: null })
         {
             var scenarios = NumberText.Counted(test.Config.Count, "scenario");
-            yield return $"To count lost writes, {scenarios} ran again with a primary that fails during the outage.";
+            yield return $"To count lost writes, {scenarios} ran again with a primary that fails soon after a replica.";
         }
 
         foreach (var version in findings.Versions.Where(version => version.Record is not null))

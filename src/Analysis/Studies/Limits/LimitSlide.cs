@@ -19,7 +19,7 @@ internal sealed class LimitSlide(SweepFindings findings, List<JudgedLimit> limit
         [
             new("Verdict", IsHeading: true, Plain(limit => limit.Word + limit.Target)) { HasBoldCells = true },
             new($"{DisplayText.Capital(Outages)} affected", IsHeading: true, Plain(limit => ShareOf(limit.Effect))),
-            new("In those: without the limit → with it, as configured", IsHeading: true, Cells: []),
+            new("In those: without the limit → with the config's limit", IsHeading: true, Cells: []),
             .. CostWords.All.Select(LineOf),
         ];
         var table = new ScoreTable(limits.ConvertAll(limit => limit.Heading), lines)

@@ -28,7 +28,9 @@ internal static class LossSection
             return null;
         }
 
-        var picture = new HarmBars("loses acknowledged writes", BarsOf(findings, versions));
+        var shares = SharesOf(findings, versions);
+        var bars = shares.ConvertAll(one => new HarmBar(one.Version.Label, one.Share, ShareText(one.Share)));
+        var picture = new HarmBars("loses acknowledged writes", bars);
         var slide = new DeckSlide("lost-writes", TitleOf(findings, versions), picture, LineOf(findings)) { FigureName = Id };
         var commands = findings.Commands;
         return ReportSection.Of(Id, slide) with
@@ -40,6 +42,7 @@ internal static class LossSection
                 .. findings.WithLagLimit is null ? Array.Empty<string>() : [_aboutLagLimit],
                 "\"None\" covers only these scenarios. \"Is it safe?\" below searches for worse faults, and shows how a write is lost.",
             ],
+            Tables = [FileOf(shares)],
             Commands = [commands.Of("Try every sequence of up to four steps", "check", commands.Lock, "--out", commands.Beside("found"))],
         };
     }
@@ -60,22 +63,28 @@ internal static class LossSection
 
     private static string ShareText(double share) => Measure.Lost.Format(share);
 
-    private static List<HarmBar> BarsOf(SweepFindings findings, List<ProtocolVersion> versions)
+    private static ReportTable FileOf(List<Loss> shares)
     {
-        static HarmBar BarOf(ProtocolVersion version, double share) => new(version.Label, share, ShareText(share));
+        var columns = new TableColumns<Loss>();
+        columns.Add(new ReportColumn("protocol", "version", IsNumber: false), one => TableCells.Version(one.Version));
+        columns.Add(Measure.Lost.Key, Measure.Lost.Heading, one => TableCells.Number(one.Share, ShareText(one.Share)));
+        return columns.Of(Id, "Lost writes", shares, one => one.Version.Name) with { IsFileOnly = true };
+    }
 
-        var bars = versions.ConvertAll(version => BarOf(version, ShareOf(findings, version)));
+    private static List<Loss> SharesOf(SweepFindings findings, List<ProtocolVersion> versions)
+    {
+        var bars = versions.ConvertAll(version => new Loss(version, ShareOf(findings, version)));
         var hasOwnBar = versions.Exists(version => version.IsBuiltIn && Design.Of(version) == Design.Of(Variant.V15WithLagLimit));
         var next = versions.IndexOf(ProtocolVersion.V15) + 1;
         if (findings.WithLagLimit is { } result && !hasOwnBar)
         {
-            bars.Insert(next++, BarOf(Variant.V15WithLagLimit, result[Measure.Lost]));
+            bars.Insert(next++, new(Variant.V15WithLagLimit, result[Measure.Lost]));
         }
 
         // Without this bar, only V2 would seem to cure the losses.
         if (findings is { WithLagLimit: not null, Patched: { } patched } && !versions.Contains(patched))
         {
-            bars.Insert(next, BarOf(patched, findings.Scores.ByVersion[patched].InFailovers[Measure.Lost]));
+            bars.Insert(next, new(patched, findings.Scores.ByVersion[patched].InFailovers[Measure.Lost]));
         }
 
         return bars;
@@ -85,7 +94,9 @@ internal static class LossSection
     {
         var main = findings.MainVersion;
         var failovers = findings.SafetyTest?.CountsOf(main, VersionMeasure.ModesOf(findings)).Scenarios;
-        var all = failovers is { } count ? $"of {NumberText.Counted(count, "failover")} during an outage" : $"of {findings.Noun}s";
+        var all = failovers is { } count
+            ? $"of {NumberText.Counted(count, "failover")} soon after a replica drops out"
+            : $"of {findings.Noun}s";
         string Share(ProtocolVersion version) => ShareText(ShareOf(findings, version));
         var losers = versions.FindAll(version => version != main && ShareOf(findings, version) > 0);
         var rival = losers.Find(version => version == ProtocolVersion.V15) ?? losers.MaxBy(version => ShareOf(findings, version));
@@ -160,4 +171,6 @@ internal static class LossSection
         var cost = neverResume > 0 ? $" With it, writes never resume in {ShareText(neverResume)}." : "";
         return $"SeaweedFS dropped the lag limit on 2 April 2026.{cost}";
     }
+
+    private sealed record Loss(ProtocolVersion Version, double Share);
 }

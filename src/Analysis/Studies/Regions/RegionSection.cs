@@ -46,6 +46,10 @@ internal static class RegionSection
         };
     }
 
+    /// <summary>Whether a rebuild often follows the first recovery, which is the one that the map shows.</summary>
+    internal static bool OmitsLaterRebuilds(SweepFindings findings) => findings.Deciding is { } table
+        && table.ShareOf(findings.MainVersion, Measure.NoRebuild) - table.ShareOf(findings.MainVersion, Measure.CaughtUp) >= _notableShare;
+
     private static RegionPanel MainIn(SweepFindings findings, RetentionRow row) =>
         row.Panels.Find(panel => panel.Version == findings.MainVersion) ?? row.Panels[^1];
 
@@ -99,7 +103,8 @@ internal static class RegionSection
         var cells = map.Panels.SelectMany(panel => panel.Cells.Each).ToList();
         string?[] sentences =
         [
-            SayCluster(map), SayMode(findings, map), SayPatched(findings, map),
+            SayCluster(map), SayMode(findings, map), OmitsLaterRebuilds(findings) ? "First recovery only." : null,
+            SayPatched(findings, map),
             map.IsCoarse ? "Few scenarios: the cells are coarse." : null, map.IsRedMixed ? "Red: over one in five never recover." : null,
             cells.Exists(cell => cell.Total == 0) ? $"Blank: {map.WhyBlank}." : null,
         ];
@@ -121,7 +126,7 @@ internal static class RegionSection
         _ => findings.Config.Durability.Modes.Count > 1 ? "All durability modes together." : null,
     };
 
-    /// <summary>The numbers of its row in the answer's table, which covers more scenarios than most maps.</summary>
+    /// <summary>For a part of the sweep, its share there. Otherwise the numbers of its row in the answer's table.</summary>
     private static string? SayPatched(SweepFindings findings, RegionMap map)
     {
         if (findings.Patched is not { } patched || patched.Equals(findings.MainVersion))
@@ -131,13 +136,17 @@ internal static class RegionSection
 
         var harms = Harm.In(findings);
         var (stranding, catchingUp) = (harms.Single(harm => harm.Measure == Measure.NotRecovered), harms[^1]);
-        var who = map switch
+        var isWhole = map.Source != MapSource.Cluster && IsWhole(findings, map);
+        var hasOneMode = map.Mode is not null || findings.Config.Durability.Modes.Count == 1;
+        if (!isWhole && hasOneMode && map.Sample?.ScenariosWith(map.OnSlide.Retention) is [_, ..] onSlide)
         {
-            { Source: not MapSource.Cluster } when IsWhole(findings, map) => "A",
-            { Rows.Count: > 1, Mode: null } => "Over all retentions, a",
-            { Rows.Count: 1, Mode: not null } => "Over all durability modes, a",
-            _ => $"Over all {findings.Noun}s, a",
-        };
+            var ends = findings.Get(new VersionRegions.Endings(new(map.Sample.Config, map.Sample.Scenarios), patched));
+            var share = onSlide.Average(scenario => ends[scenario].OutcomeKind == OutcomeKind.CaughtUp ? 1.0 : 0);
+            return $"A patched V1.5 (no WAL timer) catches up in about {NumberText.Percent(share)} here. "
+                + $"Overall, it {stranding.SayOf(patched)}.";
+        }
+
+        var who = isWhole ? "A" : $"Over all {findings.Noun}s, a";
         var beside = $"{findings.MainVersion.Label}: {catchingUp.TextOf(findings.MainVersion)}";
         return $"{who} patched V1.5 {catchingUp.SayOf(patched)} ({beside}), and {stranding.SayOf(patched)}.";
     }

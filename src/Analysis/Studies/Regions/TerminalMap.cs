@@ -110,6 +110,7 @@ internal static class TerminalMap
     /// <summary>Which part of the sweep the map shows.</summary>
     private static string?[] Conditions(SweepFindings findings, RegionMap map) =>
     [
+        RegionSection.OmitsLaterRebuilds(findings) ? "first recovery only" : null,
         map.OnSlide.Retention is { } retention ? $"with {retention.Words}" : null,
         map.Mode is { } mode ? $"under {Spelling.Of(mode)}" : null,
         map.Mode is null && findings.Config.Durability.Modes.Count > 1 ? "all durability modes together" : null,

@@ -78,7 +78,7 @@ internal sealed record VersionRegions(ProtocolVersion Version, FormulaTerms[] Te
 
     internal readonly record struct Ended(OutcomeKind OutcomeKind, bool WritesStopped);
 
-    private sealed record Endings(ScenarioSet Sample, ProtocolVersion Version) : ISavedStudy<Ended[]>
+    internal sealed record Endings(ScenarioSet Sample, ProtocolVersion Version) : ISavedStudy<Ended[]>
     {
         public string Name => "the map of regions";
 

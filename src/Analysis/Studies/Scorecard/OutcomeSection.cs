@@ -16,7 +16,7 @@ internal static class OutcomeSection
     private static readonly Measure[] _byImportance =
     [
         Measure.Lost, Measure.NotRecovered, Measure.WriteStall, Measure.WithoutPrimary, Measure.WithoutWrites, Measure.NoRebuild,
-        Measure.CaughtUp, Measure.PeakWal,
+        Measure.CaughtUp, Measure.PeakWal, Measure.Leaked,
     ];
 
     /// <summary>Null if no replica ever falls behind.</summary>
@@ -113,7 +113,7 @@ internal static class OutcomeSection
         [
             findings.Patched is null ? null : "Patched: safe failover, streaming, retention always kept.",
             findings.Deciding is { } deciding ? SayHardware(deciding) ?? SayTuning(findings, deciding) : null,
-            VersionMeasure.LeavesOutBestEffort(findings) ? "The last four rows omit best effort, which can lose writes." : null,
+            VersionMeasure.LeavesOutBestEffort(findings) ? "The last five rows omit best effort, which can lose writes." : null,
             findings.Deciding?.BeyondSample.Count > 0 ? "†\u00a0Too rare for the sample." : null,
         ];
         var line = string.Join(' ', sentences.OfType<string>());
@@ -147,7 +147,9 @@ internal static class OutcomeSection
 
         var retention = DecidingFindings.RetentionIn(tuned);
         var subject = retention is null ? deciding.NameOf(tuned) : $"With {retention} of retention, {tuned.Version.Label}";
-        var ofMain = $"{subject} needs no rebuild in {tuned.Result.TextOf(Measure.NoRebuild)}.";
+        var restarts = findings.Scores.TunedAfterRestart;
+        var afterRestart = double.IsNaN(restarts[Measure.NoRebuild]) ? "" : $" ({restarts.TextOf(Measure.NoRebuild)} after a restart)";
+        var ofMain = $"{subject} needs no rebuild in {tuned.Result.TextOf(Measure.NoRebuild)}{afterRestart}.";
         var hasOlder = findings.MainVersion != ProtocolVersion.V15 && deciding.ResultOf(ProtocolVersion.V15) is not null;
         if (!hasOlder || deciding.Tuned(ProtocolVersion.V15) is not { Changes: [_, ..] } older)
         {
@@ -156,9 +158,9 @@ internal static class OutcomeSection
 
         var stall = Measure.WriteStall;
         var stallsLess = RowRules.IsWorse(tuned.Result, than: older.Result, stall)
-            ? $", and stalls less often: {older.Result.TextOf(stall)} against {tuned.Result.TextOf(stall)}"
+            ? $", and stalls less: {older.Result.TextOf(stall)} against {tuned.Result.TextOf(stall)}"
             : "";
-        return $"{ofMain} V1.5 reaches {older.Result.TextOf(Measure.NoRebuild)} with its best settings{stallsLess}.";
+        return $"{ofMain} Tuned V1.5 reaches {older.Result.TextOf(Measure.NoRebuild)}{stallsLess}.";
     }
 
     private static IEnumerable<string> Remarks(SweepFindings findings)

@@ -3,6 +3,7 @@ using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Measures;
+using WalSweep.Sweep.Sampling;
 
 namespace WalSweep.Analysis.Studies;
 
@@ -36,8 +37,14 @@ internal sealed class Scorecard(SweepFindings findings)
 {
     internal const string SharedLinkRow = "not_recovered_shared", ControlPlaneRow = "write_stall_control_outage", Failovers = "failovers";
 
-    /// <summary>A number this close to the best or the worst shares its mark. Otherwise 1021 GiB would get a cross, but not 1015.</summary>
+    /// <summary>
+    /// A number shares the mark of the best or the worst if it is this close, as a share of that number or of the row's range on a
+    /// logarithmic scale. Otherwise 1021 GiB would get a cross beside 49 GiB, but not 846 GiB.
+    /// </summary>
     private const double _near = 0.1;
+
+    /// <summary>However wide a row's range is, numbers that differ by more than this factor are not near.</summary>
+    private const double _mostNearTimes = 1.5;
 
     /// <summary>In the order of the picture.</summary>
     internal List<ScoreRow> Rows => field ??= [.. ListRows()];
@@ -60,14 +67,23 @@ internal sealed class Scorecard(SweepFindings findings)
         };
     }
 
+    /// <summary>The largest factor between two numbers of a row that are near each other.</summary>
+    internal static double NearTimes(List<double> values)
+    {
+        var positive = values.FindAll(value => value > 0 && double.IsFinite(value));
+        var range = positive.Count == 0 ? 1 : positive.Max() / positive.Min();
+        return Math.Clamp(DeterministicMath.Pow(range, _near), 1 + _near, _mostNearTimes);
+    }
+
     /// <summary>The best clearly beats another, is clearly beaten by none, and is near the lowest. The worst is the opposite.</summary>
     private Rank RankOf(ScoreRow row, ProtocolVersion version, List<ProtocolVersion> among)
     {
         var beatsOne = among.Exists(other => IsWorse(row, other, version));
         var isBeaten = among.Exists(other => IsWorse(row, version, other));
-        var own = row.Of(version).Value;
-        var isNearLowest = !among.Exists(other => own > (1 + _near) * row.Of(other).Value);
-        var isNearHighest = !among.Exists(other => row.Of(other).Value > (1 + _near) * own);
+        var (own, values) = (row.Of(version).Value, among.ConvertAll(one => row.Of(one).Value));
+        var nearTimes = NearTimes(values);
+        var isNearLowest = !values.Exists(other => own > nearTimes * other);
+        var isNearHighest = !values.Exists(other => other > nearTimes * own);
         return (beatsOne, isBeaten) switch
         {
             (true, false) when isNearLowest => Rank.Best,
@@ -125,11 +141,15 @@ internal sealed class Scorecard(SweepFindings findings)
             "no_rebuild_restart", Group: "", "Primary restarts: no rebuild", "restarts without a rebuild", Measure.NoRebuild,
             version => In(version, scores => scores.AfterRestart, Measure.NoRebuild));
 
-        var failing = hasFailovers ? "In this sweep's failovers" : "It fails while a replica is away";
+        var failing = hasFailovers ? "In this sweep's failovers" : "It fails soon after a replica";
         Score InFailovers(ProtocolVersion version, Measure measure) => In(version, scores => scores.InFailovers, measure);
         yield return new(
             Measure.Lost.Key, failing, "loses writes", "lost writes", Measure.Lost,
             version => hasFailovers ? InSweep(Measure.Lost, version) : InFailovers(version, Measure.Lost))
+        { Whole = hasFailovers ? scenarios : Failovers };
+        yield return new(
+            Measure.Leaked.Key, failing, "discarded writes return", "returns of discarded writes", Measure.Leaked,
+            version => InFailovers(version, Measure.Leaked))
         { Whole = hasFailovers ? scenarios : Failovers };
         yield return new(
             Measure.WithoutPrimary.Key, failing, "no primary or reads, mean", "the time without a primary", Measure.WithoutPrimary,

@@ -13,4 +13,13 @@ public sealed class ScoreTableTests
         var tint = svg.Descendants().Single(part => (string?)part.Attribute("class") == DeckStyles.BestGround);
         Assert.InRange((double)tint.Attribute("x")! - Figure.MarginPx, widthPx, 1.1 * widthPx);
     }
+
+    [Fact]
+    public void A_phone_shows_the_whole_name_of_a_column()
+    {
+        List<string> columns = ["V1.5", "V1.5 tuned", "V2", "V2 with more retention"];
+        var cells = columns.ConvertAll(_ => new ScoreCell("none", Rank.Best));
+        var table = new ScoreTable(columns, [new("loses writes", IsHeading: true, cells)]);
+        Assert.Empty(Drawn.Faults(new DeckSlide("slide", "Title", table, "").Figure with { WidthPx = 358 }));
+    }
 }

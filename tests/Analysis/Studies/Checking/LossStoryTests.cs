@@ -104,7 +104,7 @@ public sealed class LossStoryTests
         var test = new ScenarioSet(config, 20_000).WithFailingPrimary();
         var story = CommonLoss.Find(test, _v15, [_v1, _v15, _v2], [Durability.SyncQuorum], Lab.OfReport(null, default))!;
         Assert.Equal((691, 691), (story.Counts!.Losses, story.Counts.Avoided));
-        MessageAssert.Fits("If the primary fails during an outage, V1.5 loses writes in 3.5 % of 20,000 scenarios.", story.Caption);
+        MessageAssert.Fits("If the primary fails soon after a replica, V1.5 loses writes in 3.5 % of 20,000 scenarios.", story.Caption);
         Assert.Equal("V2 avoids all of these losses, and its promotion rule alone avoids most.", story.Remedy);
         Assert.Equal([1, 2, 0], story.Sequence.Steps.Where(step => step.Kind is FaultKind.LinkDown or FaultKind.Crash)
             .Select(step => step.Node));

@@ -67,18 +67,14 @@ public sealed class RegionSlideTests
         Assert.Equal([69.9, 55.4, 11.2], shares, (expected, shown) => Math.Abs(expected - shown) < 1.5);
     }
 
+    /// <summary>With the title's retention, a patched V1.5 catches up wherever the missed WAL fits, as V2 does.</summary>
     [Fact]
     [Heavy]
-    public void The_line_has_the_numbers_of_the_patched_row_in_the_table()
+    public void The_line_gives_the_patched_share_on_the_terms_of_the_title()
     {
-        var findings = Proposal.WithRows();
-        string NoRebuild(ProtocolVersion version) => findings.Deciding!.ResultOf(version)!.TextOf(Measure.NoRebuild);
-        var patched = findings.Deciding!.ResultOf(findings.Patched!)!;
-        var recovery = patched[Measure.NotRecovered] == 0 ? "always recovers" : $"never recovers in {patched.TextOf(Measure.NotRecovered)}";
-        Assert.Equal(
-            $"Over all retentions, a patched V1.5 needs no rebuild in {NoRebuild(findings.Patched!)} "
-                + $"(V2: {NoRebuild(ProtocolVersion.V2)}), and {recovery}.",
-            RegionSection.Of(findings)!.Slide!.Line);
+        var line = RegionSection.Of(Proposal.WithRows())!.Slide!.Line;
+        MessageAssert.Fits("A patched V1.5 (no WAL timer) catches up in about … % here. Overall, it …", line);
+        Assert.InRange(int.Parse(Regex.Match(line, @"about (\d+)").Groups[1].Value, CultureInfo.InvariantCulture), 67, 72);
     }
 
     [Fact]

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using WalSweep.Tests.Sweep.Running;
 using static WalSweep.Tests.Analysis.Studies.RegionMaps;
 
 namespace WalSweep.Tests.Analysis.Studies;
@@ -17,6 +18,16 @@ public sealed class TerminalMapTests
         Assert.Equal("  1 MiB/s   ░░░░░░░░░░░░░░░░░░░░░░   ██████████████░░░░░░░░   ██████████████████████", lines[8]);
         Assert.Equal("            1 s     outage     2 h   1 s     outage     2 h   1 s     outage     2 h", lines[9]);
         Assert.Equal("█ catches up   ░ rebuilds   x never recovers   (with 16 GiB of retention)", lines[10]);
+    }
+
+    /// <summary>The replicas catch up, and then the primary's disk dies. So every scenario has a rebuild, but not on the map.</summary>
+    [Fact]
+    [Heavy]
+    public void A_map_that_omits_later_rebuilds_says_so()
+    {
+        var findings = new SimulatedFindings(ConfigReader.Load(Golden.PathOf("configs/disks.json")), 500).Findings.WithMaps().WithRows();
+        MessageAssert.Names(string.Join(' ', TerminalMap.Lines(findings, 200, hasColour: false)), "first recovery only");
+        MessageAssert.Names(RegionSection.Of(findings)!.Slide!.Line, "First recovery only.");
     }
 
     /// <summary>A character must show a region that covers at least two fifths of it on the slide.</summary>

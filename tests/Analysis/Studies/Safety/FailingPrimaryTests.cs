@@ -31,7 +31,7 @@ public sealed class FailingPrimaryTests
         Assert.True(stopped > 0);
         Assert.Equal(stopped, chart.Table.Rows[^1].Results.InFailovers.TotalOf(Measure.NeverResumes).Count);
         Assert.Equal([Measure.WritePause, Measure.NeverResumes], chart.Columns[4..].Select(column => column.Measure));
-        MessageAssert.Names(chart.Caption, "the primary fails during an outage");
+        MessageAssert.Names(chart.Caption, "the primary fails soon after a replica");
     }
 
     [Fact]
@@ -59,7 +59,7 @@ public sealed class FailingPrimaryTests
         var (readsS, writesS) = (established[Measure.ReadPause], established[Measure.WritePause]);
         MessageAssert.Has($"→ {Measure.ReadPause.Text(readsS)}. The mean time without a primary grows by", rows[1].Cells[2].Text);
         Assert.InRange(readsS, 0, writesS);
-        MessageAssert.InOrder(rows[1].Cells[2].Text, "Reads wait longer if the primary fails during an outage", "median");
+        MessageAssert.InOrder(rows[1].Cells[2].Text, "Reads wait longer if the primary fails soon after a replica", "median");
         MessageAssert.Names(rows[2].Cells[1].Text, "untuned");
     }
 

@@ -21,7 +21,7 @@ internal sealed record ScoreTable(List<string> Columns, List<ScoreLine> Lines) :
 {
     private const double _narrowColumnPx = 72, _indentPx = 12, _afterLabelPx = 8, _rowPx = 18, _pageRowPx = 25;
     private const double _signPx = 4, _gapPx = 2;
-    private const int _headingLines = 2;
+    private const int _headingLines = 2, _narrowHeadingLines = 3;
 
     /// <summary>What the tick and the cross mean.</summary>
     internal (string Best, string Worst) Signs { get; init; } = ("best", "worst");
@@ -95,9 +95,9 @@ internal sealed record ScoreTable(List<string> Columns, List<ScoreLine> Lines) :
         foreach (var column in columns.Reverse())
         {
             // A single word such as "recommended" may take a little of its neighbours' room, and push the left one aside.
-            var style = room.IsNarrow ? TextStyle.Note : plain;
+            var (style, lines) = room.IsNarrow ? (TextStyle.Note, _narrowHeadingLines) : (plain, _headingLines);
             var wordPx = Columns[column].Split(' ').Max(style.WidthPx) + 1;
-            var name = style.Wrap(Columns[column], Math.Clamp(wordPx, first.Width - _gapPx, first.Width + (2 * _indentPx)), _headingLines);
+            var name = style.Wrap(Columns[column], Math.Clamp(wordPx, first.Width - _gapPx, first.Width + (2 * _indentPx)), lines);
             var middlePx = Math.Min(CellAt(column, y).Middle.X, freeUpToPx - (name.WidthPx / 2));
             name.Draw(canvas, middlePx, y - name.HeightPx, Anchor.Middle);
             freeUpToPx = middlePx - (name.WidthPx / 2) - (2 * _signPx);
@@ -140,7 +140,7 @@ internal sealed record ScoreTable(List<string> Columns, List<ScoreLine> Lines) :
             style.In(Theme.Muted).Draw(canvas, new(x - (2 * _signPx), y), LegendNote);
         }
 
-        return room.Y + (DeckStyles.LinePx * (_headingLines + (room.IsNarrow ? 1 : 0)));
+        return room.Y + (DeckStyles.LinePx * (room.IsNarrow ? 1 + _narrowHeadingLines : _headingLines));
     }
 
     private double WidestCellPx(TextStyle style) =>
