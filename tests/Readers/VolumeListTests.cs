@@ -106,6 +106,21 @@ public sealed partial class VolumeListTests : IDisposable
         Assert.DoesNotContain("docs", errors, StringComparison.Ordinal);
     }
 
+    /// <summary>The remark covers the gaps between the first columns, so they are read as one.</summary>
+    [Fact]
+    public void A_remark_among_the_shards_does_not_add_up_their_copies()
+    {
+        var (_, errors) = Run("""
+            index       shard prirep state        docs   store ip        node
+            these were moved last May
+            orders-07       0 p      STARTED  41200310    95gb 192.0.2.1 es-1
+            orders-07       0 r      STARTED  41200310    95gb 192.0.2.2 es-2
+            baskets         0 p      STARTED    880114     5gb 192.0.2.1 es-1
+            baskets         0 r      STARTED    880114     5gb 192.0.2.2 es-2
+            """);
+        Assert.Contains("2 volumes, 100 GiB", errors, StringComparison.Ordinal);
+    }
+
     [GeneratedRegex(@"(?m) server \S+ --count 1 --set '(server\.volumes=.*)'$")]
     private static partial Regex Offered();
 

@@ -112,7 +112,7 @@ internal sealed class VolumeList(LogTable table, VolumeRequest request, VolumeCo
         var name = FirstNamed("volume", "resource", "image", "pvc", "disk", "lv", "name");
         var taken = _rows.FindAll(row => row.Filter is null);
         bool HasSeveralHosts(IEnumerable<VolumeRow> rows) => rows.DistinctBy(row => row.Cells[host]).Skip(1).Any();
-        bool IsOfCluster() => FirstNamed("shard") >= 0
+        bool IsOfCluster() => table.Columns.Any(column => table.WordsOf(column).Contains("shard"))
             ? HasSeveralHosts(taken)
             : name >= 0 && taken.GroupBy(row => row.Cells[name]).Any(HasSeveralHosts);
         if (host < 0 || table.Choice.Repeats is not null || selection.Columns.Contains(host) || !IsOfCluster())
