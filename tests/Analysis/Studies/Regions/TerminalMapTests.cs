@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using WalSweep.Tests.Sweep.Running;
 using static WalSweep.Tests.Analysis.Studies.RegionMaps;
 
 namespace WalSweep.Tests.Analysis.Studies;
