@@ -46,7 +46,7 @@ public sealed class PublishedClaimsTests
         using var deck = PdfDocument.Open(Golden.PathOf("results/published/review.pdf"));
         Assert.Equal(9, deck.NumberOfPages);
         MessageAssert.Names(deck.GetPage(1).Text, "250 million");
-        Assert.Contains(deck.GetPages(), page => page.Text.Contains("V2 had too few", StringComparison.Ordinal));
+        MessageAssert.Names(deck.GetPage(4).Text, "V2 had too few");
         MessageAssert.Names(deck.GetPage(9).Text, "Build V2 with three changes");
     }
 
