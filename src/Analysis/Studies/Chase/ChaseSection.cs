@@ -24,7 +24,8 @@ internal static class ChaseSection
         var chase = findings.Chase!;
         var bars = DrawnOf(chase).ConvertAll(one => BarOf(chase, one));
         var title = $"When writes outrun catch-up, {SayOutcomes(chase)}";
-        var line = $"Writes outrun it in {NumberText.RarePercent(chase.Share)} of {findings.Noun}s. {LineOf(findings, chase)}";
+        var line = $"Writes outrun it in {NumberText.RarePercent(chase.Share)} of {findings.Noun}s. {LineOf(findings, chase)}"
+            + SayStuck(findings, chase);
         var slide = new DeckSlide(Id, title, new HarmBars(Measure.NotRecovered.Heading, bars), line);
         var commands = findings.Commands;
         return ReportSection.Of(Id, slide) with
@@ -92,6 +93,14 @@ internal static class ChaseSection
     private static double ShareOf(Chase chase, ChasedVersion one) => (double)one.Stranded / chase.Scenarios;
 
     private static string TextOf(double share) => share == 0 ? "none" : NumberText.Percent(share);
+
+    /// <summary>A replica that never recovers can fill the WAL device, and so hold writes back for good.</summary>
+    private static string SayStuck(SweepFindings findings, Chase chase)
+    {
+        var (older, own) = (chase.Old.Version, chase.Own.Version);
+        var (ofOlder, ofOwn) = (findings.Deciding?.ShareOf(older, Measure.Stuck), findings.Deciding?.ShareOf(own, Measure.Stuck));
+        return ofOlder > 0 && ofOwn == 0 ? $" {older.Label} leaves writes stuck in {NumberText.RarePercent(ofOlder.Value)}." : "";
+    }
 
     private static string LineOf(SweepFindings findings, Chase chase)
     {

@@ -19,7 +19,8 @@ internal sealed class LimitSlide(SweepFindings findings, List<JudgedLimit> limit
         [
             new("Verdict", IsHeading: true, Plain(limit => limit.Word + limit.Target)) { HasBoldCells = true },
             new($"{DisplayText.Capital(Outages)} affected", IsHeading: true, Plain(limit => ShareOf(limit.Effect))),
-            new("In those: without the limit → with the config's limit", IsHeading: true, Cells: []),
+            new("of which recover later", IsHeading: false, Plain(limit => LaterShareOf(limit.Effect))),
+            new("If affected: without the limit → with the config's limit", IsHeading: true, Cells: []),
             .. CostWords.All.Select(LineOf),
         ];
         var table = new ScoreTable(limits.ConvertAll(limit => limit.Heading), lines)
@@ -37,6 +38,9 @@ internal sealed class LimitSlide(SweepFindings findings, List<JudgedLimit> limit
         { Unjudged: null, FullDeviceShare: not null } => $"{NumberText.RarePercent(effect.AffectedShare)} if uncapped",
         _ => NumberText.RarePercent(effect.AffectedShare),
     };
+
+    /// <summary>A mean that falls can hide many who wait longer.</summary>
+    private static string LaterShareOf(LimitEffect effect) => effect.Unjudged is null ? NumberText.Percent(effect.LaterShare) : "–";
 
     private static ScoreCell CellOf(CostWords words, LimitEffect effect)
     {

@@ -30,12 +30,13 @@ public sealed class LimitSlideTests
     public void Every_cell_has_the_numbers_of_the_file_and_a_sign_that_fits_them()
     {
         var (table, file) = (TableOf(_boundaries.Value), FileOf(_boundaries.Value));
-        Assert.Equal(_costs.Select(cost => cost.Label), table.Lines[3..].Select(line => line.Label));
+        Assert.Equal(_costs.Select(cost => cost.Label), table.Lines[4..].Select(line => line.Label));
         foreach (var (column, limit) in _limits.Index())
         {
             double Stored(string name) => double.Parse(file[limit][name], CultureInfo.InvariantCulture);
             AssertShows(Stored("affected") / Stored("scenarios"), table.Lines[1].Cells[column].Text);
-            foreach (var (cost, line) in _costs.Zip(table.Lines[3..]))
+            Assert.Equal(NumberText.Percent(Stored("later_share")), table.Lines[2].Cells[column].Text);
+            foreach (var (cost, line) in _costs.Zip(table.Lines[4..]))
             {
                 var (cell, without, with) = (line.Cells[column], Stored($"{cost.Column}_without"), Stored($"{cost.Column}_with"));
                 var sides = cell.Text.Split(" → ");
@@ -53,7 +54,7 @@ public sealed class LimitSlideTests
     {
         var findings = _boundaries.Value;
         var advised = Plain(LimitText.ValueOf(findings.Limits!.SettingChanges.Single(change => change.Setting.Key == _limits[0])));
-        string Signs(int column) => string.Join(' ', TableOf(findings).Lines[3..].Select(line => line.Cells[column].Rank));
+        string Signs(int column) => string.Join(' ', TableOf(findings).Lines[4..].Select(line => line.Cells[column].Rank));
         Assert.Equal(["raise", "keep", "keep"], _limits.Select(limit => FileOf(findings)[limit]["advice"]));
         Assert.Equal(("Between Worst Between Best Worst", "Best Best Between Best Best"), (Signs(0), Signs(2)));
         Assert.Equal(

@@ -73,7 +73,7 @@ public sealed class RegionSlideTests
     public void The_line_gives_the_patched_share_on_the_terms_of_the_title()
     {
         var line = RegionSection.Of(Proposal.WithRows())!.Slide!.Line;
-        MessageAssert.Fits("A patched V1.5 (no WAL timer) catches up in about … % here. Overall, it …", line);
+        MessageAssert.Fits("A patched V1.5 (streaming, no WAL timer) catches up in about … % here. Overall, it …", line);
         Assert.InRange(int.Parse(Regex.Match(line, @"about (\d+)").Groups[1].Value, CultureInfo.InvariantCulture), 67, 72);
     }
 
