@@ -15,7 +15,7 @@ internal sealed record DecidingStudy(SweepFindings Findings) : IStudy<DecidingFi
     internal DecidingFindings WithCounts(DecidingFindings table)
     {
         var unseen = from version in Findings.Versions
-                     from harm in RowRules.Harms
+                     from harm in RowRules.Harms.Append(Measure.Leaked)
                      let swept = VersionMeasure.Of(Findings, harm, version).Value
                      where swept > 0 && table.ResultOf(version)![harm] == 0
                      select KeyValuePair.Create((version, harm), swept);

@@ -143,14 +143,12 @@ internal sealed class Scorecard(SweepFindings findings)
 
         var failing = hasFailovers ? "In this sweep's failovers" : "It fails soon after a replica";
         Score InFailovers(ProtocolVersion version, Measure measure) => In(version, scores => scores.InFailovers, measure);
-        yield return new(
-            Measure.Lost.Key, failing, "loses writes", "lost writes", Measure.Lost,
-            version => hasFailovers ? InSweep(Measure.Lost, version) : InFailovers(version, Measure.Lost))
-        { Whole = hasFailovers ? scenarios : Failovers };
-        yield return new(
-            Measure.Leaked.Key, failing, "discarded writes return", "returns of discarded writes", Measure.Leaked,
-            version => InFailovers(version, Measure.Leaked))
-        { Whole = hasFailovers ? scenarios : Failovers };
+        ScoreRow Harmed(Measure harm, string name, string noun) =>
+            new(harm.Key, failing, name, noun, harm, one => hasFailovers ? InSweep(harm, one) : InFailovers(one, harm))
+            { Whole = hasFailovers ? scenarios : Failovers };
+
+        yield return Harmed(Measure.Lost, "loses writes", "lost writes");
+        yield return Harmed(Measure.Leaked, "discarded writes return", "returns of discarded writes");
         yield return new(
             Measure.WithoutPrimary.Key, failing, "no primary or reads, mean", "the time without a primary", Measure.WithoutPrimary,
             version => InFailovers(version, Measure.WithoutPrimary));

@@ -62,6 +62,23 @@ public sealed class OneSampleTests
         Assert.Equal(stalled, Harm.In(sampled.Given<DecidingStudy>(table))[2].ShareOf(ProtocolVersion.V2));
     }
 
+    [Fact]
+    public void The_scorecard_shows_returned_writes_that_only_the_sweep_has()
+    {
+        var version = ProtocolVersion.V15;
+        var config = ConfigReader.Load(Golden.PathOf("configs/failover.json")).EndingAt(512);
+        var swept = new SimulatedFindings(config, 512).Findings.WithSafetyTest();
+        var returned = VersionMeasure.Of(swept, Measure.Leaked, version).Value;
+        var sample = new DecidingRows(config.EndingAt(2), new(default));
+        var rows = swept.Versions.ConvertAll(one => sample.Simulate(one, RowRole.AsConfigured));
+        var table = new DecidingStudy(swept).WithCounts(new(new ScenarioSet(config, 2), rows, ProtocolVersion.V2));
+        Assert.Equal((true, 0), (returned > 0, table.ResultOf(version)![Measure.Leaked]));
+
+        var scorecard = new Scorecard(swept.Given<DecidingStudy>(table));
+        var score = scorecard.Rows.Single(row => row.Measure == Measure.Leaked).Of(version);
+        Assert.Equal((returned, true), (score.Value, score.IsOfWholeSweep));
+    }
+
     /// <summary>The timer rebuilds after 5.5 % of the outages. That is a clear gain, although a few scenarios often show less.</summary>
     [Fact]
     public void A_search_keeps_a_change_that_only_just_fails_on_the_first_scenarios()
