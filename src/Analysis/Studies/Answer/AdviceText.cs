@@ -37,9 +37,12 @@ internal sealed class AdviceText(DecidingFindings deciding, DecidingRow advice)
 
         var name = patched.Version.Label;
         var gain = MainGain;
-        if (!RowRules.IsClear(advised, patched.Result, gain))
+        var isBehind = RowRules.IsWorse(patched.Result, than: advice.Result, gain);
+        var halfway = (patched.Result[gain] + advice.Result[gain]) / 2;
+        var closesMostOfGap = isBehind && advised[gain] < halfway;
+        if (!closesMostOfGap && !RowRules.IsClear(advised, patched.Result, gain))
         {
-            return RowRules.IsWorse(patched.Result, than: advice.Result, gain)
+            return isBehind
                 ? $"The same advice does little for {name}, which is left with {advised.TextOf(gain)} under {Quoted(gain)}."
                 : $"{name} does as well without the advice, with {patched.Result.TextOf(gain)} under {Quoted(gain)}.";
         }

@@ -142,7 +142,8 @@ internal static class RegionSection
         {
             var ends = findings.Get(new VersionRegions.Endings(new(map.Sample.Config, map.Sample.Scenarios), patched));
             var share = onSlide.Average(scenario => ends[scenario].OutcomeKind == OutcomeKind.CaughtUp ? 1.0 : 0);
-            return $"A patched V1.5 (streaming, no WAL timer) catches up in about {NumberText.Percent(share)} here. "
+            var streaming = findings.Config.Specs.Streams(patched) ? "streaming, " : "";
+            return $"A patched V1.5 ({streaming}no WAL timer) catches up in about {NumberText.Percent(share)} here. "
                 + $"Overall, it {stranding.SayOf(patched)}.";
         }
 

@@ -111,7 +111,7 @@ internal static class OutcomeSection
     {
         string?[] sentences =
         [
-            findings.Patched is null ? null : "Patched: safe failover, streaming, retention always kept.",
+            findings.Patched is { } patched ? SayPatches(findings.Config.Specs.Streams(patched)) : null,
             findings.Deciding is { } deciding ? SayHardware(deciding) ?? SayTuning(findings, deciding) : null,
             VersionMeasure.LeavesOutBestEffort(findings) ? "The last five rows omit best effort, which can lose writes." : null,
             findings.Deciding?.BeyondSample.Count > 0 ? "†\u00a0Too rare for the sample." : null,
@@ -119,6 +119,8 @@ internal static class OutcomeSection
         var line = string.Join(' ', sentences.OfType<string>());
         return line.Length > 0 ? line : "A replica catches up by replaying WAL. A rebuild copies the volume.";
     }
+
+    private static string SayPatches(bool streams) => $"Patched: safe failover, {(streams ? "streaming, " : "")}retention always kept.";
 
     /// <summary>The main gain and cost of advice that needs hardware. Null for any other advice.</summary>
     private static string? SayHardware(DecidingFindings deciding)

@@ -48,6 +48,18 @@ public sealed class EqualTermsTests
         Assert.Equal([StepPlan.Lineage, StepTable.KeepWal, StepTable.Recommended], rows.TakeLast(3).Select(row => row.Name));
     }
 
+    /// <summary>Here the advice saves every replica that V1.5 patched strands, although those are only about one in 80.</summary>
+    [Fact]
+    [Heavy]
+    public void If_the_config_holds_writes_the_patched_version_is_not_said_to_stream_and_gains_from_the_advice()
+    {
+        using var sweep = new JudgedSweep("boundaries", "--count", "1500", "--set", "rebuild_tail=held");
+        var findings = sweep.Findings.WithAllStudies();
+        MessageAssert.Has("Patched: safe failover, retention always kept.", OutcomeSection.Of(findings)!.Slide!.Line);
+        MessageAssert.Has("A patched V1.5 (no WAL timer) catches up", RegionSection.Of(findings)!.Slide!.Line);
+        MessageAssert.Has("The same advice helps V1.5 patched too: \"never recovers\" falls from … to none.", sweep.Text);
+    }
+
     [Fact]
     public void A_step_that_includes_streaming_names_it()
     {
