@@ -115,7 +115,7 @@ public sealed class StorySlideTests
         var shared = table.Lines.Single(line => line.Label == "the same on a shared link").Cells;
         var chase = ChaseSection.Of(findings)!.Slide!.Line;
         MessageAssert.Has($"other replicas too: {shared[3].Text} of all under V2, against {shared[1].Text} under V1.5.", chase);
-        MessageAssert.Has("V1.5 leaves writes stuck in …", chase);
+        MessageAssert.Has("V1.5 leaves writes stuck in … of all scenarios.", chase);
         Assert.Equal("Worst Worst Between Between Best", Ranks("Primary restarts: no rebuild"));
 
         // V1.5 strands 1.2 % and V2 1.0 %. That gap is not clear, but only one of them is the worst.

@@ -99,7 +99,9 @@ internal static class ChaseSection
     {
         var (older, own) = (chase.Old.Version, chase.Own.Version);
         var (ofOlder, ofOwn) = (findings.Deciding?.ShareOf(older, Measure.Stuck), findings.Deciding?.ShareOf(own, Measure.Stuck));
-        return ofOlder > 0 && ofOwn == 0 ? $" {older.Label} leaves writes stuck in {NumberText.RarePercent(ofOlder.Value)}." : "";
+        return ofOlder > 0 && ofOwn == 0
+            ? $" {older.Label} leaves writes stuck in {NumberText.RarePercent(ofOlder.Value)} of all {findings.Noun}s."
+            : "";
     }
 
     private static string LineOf(SweepFindings findings, Chase chase)
