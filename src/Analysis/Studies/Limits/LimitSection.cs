@@ -8,9 +8,6 @@ internal static class LimitSection
 {
     internal const string Id = "v2-boundaries";
 
-    /// <summary>A mean must not hide that this share of the recoveries is delayed.</summary>
-    private const double _leastLaterShare = 0.1;
-
     private static readonly string[] _guide =
     [
         "A limit affects an outage if lifting it changes the ending, the rebuilds or the aborts, or a time or the traffic by over 15 %.",
@@ -41,13 +38,7 @@ internal static class LimitSection
 
     private static IEnumerable<string> CaveatsOf(JudgedLimit limit)
     {
-        var effect = limit.Effect;
-        if (effect.LaterShare >= _leastLaterShare && effect[Measure.CompletedRecovery].Impact != Impact.Worse)
-        {
-            yield return $"With {limit.Noun}, {NumberText.Percent(effect.LaterShare)} of those affected recover clearly later.";
-        }
-
-        foreach (var cost in effect.Costs.Where(cost => cost.Impact == Impact.NotComparable))
+        foreach (var cost in limit.Effect.Costs.Where(cost => cost.Impact == Impact.NotComparable))
         {
             var row = CostWords.Of(cost.Measure).Label;
             yield return $"For {limit.Noun}, the {row} is {LimitSlide.NotComparable}: {WhyNotComparable(cost)}.";

@@ -69,11 +69,6 @@ public sealed class LimitSlideTests
     }
 
     [Fact]
-    public void The_page_says_that_a_limit_with_a_better_mean_delays_some_recoveries() => MessageAssert.Has(
-        "With the abort of slow replays, … % of those affected recover clearly later.",
-        string.Join(' ', LimitSection.Of(_boundaries.Value).Remarks));
-
-    [Fact]
     public void A_limit_that_no_trial_reaches_says_so()
     {
         var findings = FindingsOf("my-cluster");
