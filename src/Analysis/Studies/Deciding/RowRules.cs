@@ -108,6 +108,7 @@ internal static class RowRules
     public static bool StrandsMore(ExperimentResult row, ExperimentResult than) =>
         Gain(than, row, Measure.NotRecovered) > InTable.MostNewlyStranded;
 
-    private static bool Worsens(ExperimentResult row, ExperimentResult than, Measure harm) =>
+    /// <summary>Like <see cref="IsWorse"/>, but stranded replicas count below a point too.</summary>
+    public static bool Worsens(ExperimentResult row, ExperimentResult than, Measure harm) =>
         IsWorse(row, than, harm) || (harm == Measure.NotRecovered && StrandsMore(row, than));
 }

@@ -61,6 +61,15 @@ public sealed class EqualTermsTests
     }
 
     [Fact]
+    [Heavy]
+    public void A_patched_version_that_strands_less_than_a_point_is_not_said_to_do_as_well_as_advice_that_strands_none()
+    {
+        const string slowerWrites = """write_rate={ "log_uniform": ["100/s", "40k/s"] }""";
+        using var sweep = new JudgedSweep("boundaries", "--count", "500", "--set", "rebuild_tail=held", "--set", slowerWrites);
+        MessageAssert.Has("The same advice helps V1.5 patched too: \"never recovers\" falls from 0.4 % to none.", sweep.Text);
+    }
+
+    [Fact]
     public void A_step_that_includes_streaming_names_it()
     {
         var plan = new StepPlan(Configs.With("\"seed\": 1").Specs, ProtocolVersion.V21, ProtocolVersion.V2Recommended);
