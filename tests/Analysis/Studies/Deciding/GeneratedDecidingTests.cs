@@ -10,7 +10,7 @@ namespace WalSweep.Tests.Analysis.Studies;
 public sealed class GeneratedDecidingTests
 {
     private const int _scenarios = 500;
-    private const double _leastTolerance = 0.025;
+    private const double _tolerance = 0.025;
 
     private static readonly string[] _timersAndBudgets =
     [
@@ -79,17 +79,20 @@ public sealed class GeneratedDecidingTests
         var isSafetyMixed = sweep.Config.Durability.Modes.Count > 1;
         var isFaster = after.Shown()["slowest_s_p99"] < before.Shown()["slowest_s_p99"];
 
+        var severeHarms = before.Harms.Zip(after.Harms).Skip(isSafetyMixed ? 1 : 0).SkipLast(1);
+        Assert.All(severeHarms, harm => Assert.True(harm.Second <= harm.First + _tolerance, text));
+
         // Rebuilds come last. They are no harm if they are faster than the replays that they replace.
-        var harms = before.Harms.Zip(after.Harms).Skip(isSafetyMixed ? 1 : 0).SkipLast(after.MeanRecoveryS < before.MeanRecoveryS ? 1 : 0);
-        Assert.All(harms, harm => Assert.True(harm.Second <= harm.First + ToleranceOf(harm.First, harm.Second), text));
+        var rebuildsNoMore = after.Harms[^1] <= before.Harms[^1] + ToleranceOfRebuilds(before.Harms[^1], after.Harms[^1]);
+        Assert.True(rebuildsNoMore || after.MeanRecoveryS < before.MeanRecoveryS, text);
         Assert.True(isFaster || before.Harms.Zip(after.Harms).Any(harm => harm.Second < harm.First), text);
     }
 
-    /// <summary>The advice cannot know a difference that is within two standard errors of its sample.</summary>
-    private static double ToleranceOf(double before, double after)
+    /// <summary>The advice has the smallest retention that adds no rebuilds in its sample. Allow two standard errors of it.</summary>
+    private static double ToleranceOfRebuilds(double before, double after)
     {
         var variance = ((before * (1 - before)) + (after * (1 - after))) / _scenarios;
-        return Math.Max(_leastTolerance, 2 * Math.Sqrt(variance));
+        return Math.Max(_tolerance, 2 * Math.Sqrt(variance));
     }
 
     /// <summary>Adds what the table must override or double: a variant's own values, and drawn or tied rates and sizes.</summary>
