@@ -11,7 +11,7 @@ internal static class ReportSlides
     internal const string ReviewFile = SlideLinks.Deck;
 
     internal static List<DeckSlide> DeckOf(SweepReport report) =>
-        [.. report.Sections().Select(section => section.Slide).OfType<DeckSlide>()];
+        [.. report.Sections().Where(section => !section.IsOfPageOnly).Select(section => section.Slide).OfType<DeckSlide>()];
 
     /// <summary>A long title or line takes room from the picture, so that no text gets smaller. A scorecard has none to give.</summary>
     internal static Slide Of(DeckSlide slide) => Slide.Of(slide.Title, origin: "", slide.Picture) with

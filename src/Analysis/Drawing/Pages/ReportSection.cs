@@ -25,8 +25,11 @@ internal sealed record ReportSection(string Id, string Heading)
     /// <summary>What the pictures and tables leave out or assume, shown below them.</summary>
     internal IReadOnlyList<string> Remarks { get; init; } = [];
 
-    /// <summary>Null unless it is part of the deck. The page then shows the slide, and folds the rest of the section below it.</summary>
+    /// <summary>Null unless it has a slide. The page then shows that, and folds the rest of the section below it.</summary>
     internal DeckSlide? Slide { get; init; }
+
+    /// <summary>Whether the deck leaves its slide out. The page still shows it like the others.</summary>
+    internal bool IsOfPageOnly { get; init; }
 
     /// <summary>The slide's picture on the page. Null if that is a table.</summary>
     internal ReportFigure? Picture { get; private init; }
