@@ -10,6 +10,7 @@ internal static partial class SpecText
         ConstantSpec constant => Units.Format(constant.Value, unit),
         RelativeSpec multiple => $"{multiple.Ratio.Text(UnitKind.Ratio)} × {multiple.BaseParameter.Key}{multiple.LeastText(unit)}",
         DrawnSpec { Distribution: var drawn } => $"{Units.Format(drawn.Min, unit)} to {Units.Format(drawn.Max, unit)}",
+        AutoSpec { Unit: { } of } multiple => $"{Units.Format(multiple.Times, UnitKind.Ratio)} × {of.Name}",
         _ => SpecReader.Auto,
     };
 

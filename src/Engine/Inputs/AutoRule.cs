@@ -18,6 +18,9 @@ internal sealed class AutoRule
     /// <summary>The default reservation_ttl is at least this, so that a small volume's replay survives a burst.</summary>
     public const double LeastReservationS = 300;
 
+    /// <summary>A retention by rule leaves the rest of the device to the writes during a recovery.</summary>
+    public const double MostOfDevice = 7.0 / 8;
+
     private const double _hour = 3600;
     private const double _day = 24 * _hour;
     private const double _leastInflightEntries = 1024;
@@ -41,6 +44,8 @@ internal sealed class AutoRule
             p.InflightEntries =
                 Math.Ceiling(Branchless.Max(_leastInflightEntries, Branchless.Max(_inflightOfPeakS * peakRatePerS, roundTrips)));
         });
+
+    public static readonly AutoRule Retention = RetentionOfGaps(1);
 
     public static readonly AutoRule ReservationTtl = new(
         [$"volume_bytes ÷ rebuild_rate, at least {LeastReservationS / 60} min and at most {_mostReservationS / _day} d"],
@@ -76,8 +81,27 @@ internal sealed class AutoRule
     /// <summary>The rule as the documentation states it.</summary>
     public string Meaning { get; }
 
-    /// <summary>Sets the parameter. It reads no other "auto" parameter.</summary>
+    /// <summary>Sets the parameter. The horizon reads the retention, so the rules run in the order of their parameters.</summary>
     public Computation Compute { get; }
+
+    /// <summary>A retention of so many break-even gaps.</summary>
+    public static AutoRule RetentionOfGaps(double gaps) => new(
+        [
+            $"the break-even gap, from the rates as rate_estimate sees them, ",
+            $"at most 7/8 of wal_capacity_bytes and at least checkpoint_window",
+        ],
+        (ref ScenarioParameters p, in WeatherExtent _) =>
+        {
+            var wantedBytes = gaps * BreakEvenGap.BytesOf(in p, p.RateEstimate);
+            var fittingBytes = Math.Floor(Branchless.Min(wantedBytes, MostOfDevice * p.WalCapacityBytes));
+            p.RetentionBytes = Branchless.Max(fittingBytes, p.CheckpointWindowBytes);
+        });
+
+    /// <summary>A reservation_ttl of so many copies. Unlike the default, it can be shorter than <see cref="LeastReservationS"/>.</summary>
+    public static AutoRule ReservationOfCopies(double copies) => new(
+        [$"{copies} × volume_bytes ÷ rebuild_rate, at most {_mostReservationS / _day} d"],
+        (ref ScenarioParameters p, in WeatherExtent _) =>
+            p.ReservationTtlS = Branchless.Min(_mostReservationS, copies * (p.VolumeBytes / p.RebuildRateBytesPerS)));
 
     /// <summary>The default catchup_rate.</summary>
     public static double CatchupPerS(double writeRatePerS) => Math.Max(LeastCatchupPerS, writeRatePerS * CatchupOfWriteRate);

@@ -177,6 +177,7 @@ internal static class ConfigLock
         ChoiceSpec choice =>
             new JsonObject { [SpecReader.Choice] = Choice(List(choice.Values, value => ToJson(value, unit)), choice.Weights) },
         EmpiricalSpec empirical => new JsonObject { [SpecReader.Empirical] = Observations(empirical, unit) },
+        AutoSpec { Unit: { } of } multiple => WithoutNulls((SpecReader.Of, of.Name), (SpecReader.Times, multiple.Times)),
         _ => SpecReader.Auto,
     };
 

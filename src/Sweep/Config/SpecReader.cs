@@ -21,6 +21,9 @@ internal sealed class SpecReader(ErrorList errors, NumberReader numbers, string 
     /// <summary>Dimensionless numbers: multipliers, weights and shapes.</summary>
     private static readonly ParameterDefinition _ratio = new(purpose: 0, Times, UnitKind.Ratio, 0, 1e6) { Meaning = "A pure number." };
 
+    /// <summary>A limit of 0 would be invalid.</summary>
+    private static readonly ParameterDefinition _ofClusterUnit = new(purpose: 0, Times, UnitKind.Ratio, 1e-3, 1e3) { Meaning = "A factor." };
+
     private static readonly string[] _distributions = [.. DistributionFamily.All.Select(family => family.Name), Choice, Empirical];
 
     private readonly EmpiricalReader _empirical = new(errors, numbers, folder);
@@ -34,6 +37,8 @@ internal sealed class SpecReader(ErrorList errors, NumberReader numbers, string 
         {
             { Kind: JsonKind.Text, Text: Units.None } => new ConstantSpec(double.PositiveInfinity),
             { Kind: JsonKind.Text, Text: Auto } when definition != RecoveryParameters.RebuildTail => AutoSpec.Instance,
+            { Kind: JsonKind.Object } when ClusterUnit.All.FirstOrDefault(unit => unit.Name == value.Find(Of)?.Text) is { } unit =>
+                ReadMultiple(definition, unit, value),
             { Kind: JsonKind.Object } when Units.Words(definition.Unit).Length == 0 && value.Find(Of) is not null =>
                 ReadRelative(definition, value),
             _ => ReadDirect(definition, value),
@@ -150,6 +155,19 @@ internal sealed class SpecReader(ErrorList errors, NumberReader numbers, string 
             errors.Add(given, refusal.Say(number => Units.Format(number, definition.Unit)));
             return null;
         }
+    }
+
+    private AutoSpec? ReadMultiple(ParameterDefinition definition, ClusterUnit unit, LocatedValue value)
+    {
+        if (definition.Key != unit.SettingKey)
+        {
+            errors.Add(value, $"only {unit.SettingKey} can be a multiple of {unit.Name}");
+            return null;
+        }
+
+        errors.CheckKeys(value, [Of, Times], required: [Of, Times]);
+        var factor = value.Find(Times) is { } times ? numbers.ReadInRange(_ofClusterUnit, times) : null;
+        return factor is null ? null : unit.Times(factor.Value);
     }
 
     private RelativeSpec? ReadRelative(ParameterDefinition definition, LocatedValue value)

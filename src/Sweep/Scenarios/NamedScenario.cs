@@ -107,9 +107,9 @@ internal static class ScriptParameters
         var parameters = new ScenarioBuffer(new(specs, new DurabilitySpec(durability), seed: 0)).Draw(0).Parameters;
         parameters.ControlPhaseS = controlPhaseS;
         var extent = WeatherExtent.Of([.. timeline], parameters.WriteRatePerS);
-        foreach (var definition in ParameterSpace.All.Where(definition => specs[definition] is AutoSpec))
+        foreach (var rule in ScenarioSource.AutoRulesOf(specs))
         {
-            definition.Auto!.Compute(ref parameters, in extent);
+            rule.Compute(ref parameters, in extent);
         }
 
         return parameters;

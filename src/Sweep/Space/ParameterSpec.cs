@@ -35,9 +35,20 @@ internal sealed class ConstantSpec(double value) : ParameterSpec
 }
 
 /// <summary>Computed from the rest of the scenario; see <see cref="ParameterDefinition.AutoMeaning"/>.</summary>
-internal sealed class AutoSpec : ParameterSpec
+/// <param name="unit">Null for the parameter's own rule.</param>
+/// <param name="times">The multiple of that unit.</param>
+internal sealed class AutoSpec(ClusterUnit? unit, double times) : ParameterSpec
 {
-    public static AutoSpec Instance { get; } = new();
+    private readonly AutoRule? _rule = unit?.RuleOf(times);
+
+    /// <summary>What a config spells "auto".</summary>
+    public static AutoSpec Instance { get; } = new(unit: null, times: 1);
+
+    public ClusterUnit? Unit => unit;
+
+    public double Times => times;
+
+    public AutoRule RuleOf(ParameterDefinition parameter) => _rule ?? parameter.Auto!;
 }
 
 /// <summary>A multiple of another parameter's value in the same scenario.</summary>

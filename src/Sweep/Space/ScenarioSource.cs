@@ -94,7 +94,7 @@ public sealed class ScenarioSource
     internal ref readonly ScenarioParameters ConstantParameters => ref _template;
 
     internal static AutoRule[] AutoRulesOf(SpaceSpecs specs) =>
-        [.. ParameterSpace.All.Where(definition => specs[definition] is AutoSpec).Select(definition => definition.Auto!)];
+        [.. ParameterSpace.All.Select(definition => (specs[definition] as AutoSpec)?.RuleOf(definition)).OfType<AutoRule>()];
 
     /// <summary>Like <see cref="Draw"/>, but sets only what varies. The constants must already be in place.</summary>
     internal int DrawOver(long scenario, ref ParameterValues values, ref ScenarioParameters parameters, Span<Fault> timeline,

@@ -44,7 +44,10 @@ public sealed class SpaceSpecs
     /// <summary>The number of <see cref="Varied"/> parameters, plus one if the durability mode is drawn.</summary>
     public int VariedCount(DurabilitySpec durability) => Varied.Count + (durability.IsDrawn ? 1 : 0);
 
-    /// <summary>A value's bounds, rounded as its samples are. For an "auto" other than reservation_ttl's, 0 and infinity.</summary>
+    /// <summary>
+    /// A value's bounds, rounded as its samples are. Of the "auto" values, only retention_bytes and reservation_ttl have other bounds than
+    /// 0 and infinity.
+    /// </summary>
     /// <remarks>The specs must have no reference cycle (<see cref="EvaluationOrder"/>).</remarks>
     public (double Min, double Max) Support(ParameterDefinition definition)
     {
@@ -54,9 +57,10 @@ public sealed class SpaceSpecs
                 var (baseMin, baseMax) = Support(relative.BaseParameter);
                 var (ratioMin, ratioMax) = RatioSupport(relative);
                 return (relative.ValueAt(baseMin, ratioMin, definition.IsWhole), relative.ValueAt(baseMax, ratioMax, definition.IsWhole));
-            case AutoSpec when definition == RecoveryParameters.ReservationTtl:
-                var (volume, rate) = (Support(RecoveryParameters.VolumeBytes), Support(RecoveryParameters.RebuildRate));
-                return (AutoRule.ReservationS(volume.Min, rate.Max), AutoRule.ReservationS(volume.Max, rate.Min));
+            case AutoSpec auto when definition == RecoveryParameters.ReservationTtl:
+                return AutoBounds.OfReservation(this, auto.RuleOf(definition));
+            case AutoSpec auto when definition == VolumeParameters.RetentionBytes:
+                return AutoBounds.OfRetention(this, auto.RuleOf(definition));
             case AutoSpec:
                 return (0, double.PositiveInfinity);
             default:

@@ -70,7 +70,8 @@ internal static class VolumeParameters
 
     public static readonly ParameterDefinition RetentionBytes = _all.Add(
         13, "retention_bytes", UnitKind.Size, 4 * KiB, 64 * TiB, new((ref p) => ref p.RetentionBytes),
-        "Retention: how much WAL is kept so that a replica can catch up. V1 keeps only checkpoint_window.");
+        "Retention: how much WAL is kept so that a replica can catch up. V1 keeps only checkpoint_window.",
+        ifAbsent: new ConstantSpec(new ScenarioParameters().RetentionBytes), auto: AutoRule.Retention);
 
     public static readonly ParameterDefinition RetentionTime = _all.Add(
         14, "retention_time", UnitKind.Duration, 1e-3, Year, new((ref p) => ref p.RetentionTimeS),

@@ -16,7 +16,7 @@ internal enum ChangeKind
 internal sealed record ChangeSet(string Name, ChangeKind Kind, params IReadOnlyList<Change> Changes)
 {
     /// <summary>The largest retention to try. It leaves the rest of the device to the writes during a recovery.</summary>
-    public const double MostOfDevice = 7.0 / 8;
+    public const double MostOfDevice = AutoRule.MostOfDevice;
 
     /// <summary>The largest retention, whatever the size of the device.</summary>
     public static SettingChange LargestRetention { get; } = new(

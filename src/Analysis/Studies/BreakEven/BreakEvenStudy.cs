@@ -121,28 +121,11 @@ internal sealed record BreakEvenStudy(ScenarioSet Sample, Design Recommended) : 
         for (var scenario = 0; scenario < gaps.Length; scenario++)
         {
             drawn.Draw(scenario);
-            gaps[scenario] = GapBytesOf(in drawn.Parameters);
+            gaps[scenario] = BreakEvenGap.BytesOf(drawn.Parameters.Under(ProtocolVersion.V2Recommended));
         }
 
         Array.Sort(gaps);
         return gaps;
-    }
-
-    internal static double GapBytesOf(in ScenarioParameters p)
-    {
-        if (p.SharedBytesPerS >= p.RebuildRateBytesPerS)
-        {
-            return double.PositiveInfinity;
-        }
-
-        var gainBytesPerS = Math.Max(0, p.CatchupRatePerS - p.WriteRatePerS) * p.EntryBytes;
-        var forWholeVolume = gainBytesPerS * (p.PlanDelayS + (p.VolumeBytes / p.CopyBytesPerS));
-
-        // A copy of the changed blocks grows with the gap too. If it grows more slowly, it only has to make up for the plan delay.
-        var copyTimePerReplayTime = p.ChangedFraction * gainBytesPerS / p.CopyBytesPerS;
-        return copyTimePerReplayTime < 1
-            ? Math.Min(forWholeVolume, gainBytesPerS * p.PlanDelayS / (1 - copyTimePerReplayTime))
-            : forWholeVolume;
     }
 
     /// <summary>A ladder from the default retention, and the gap itself, which is the tuned retention of one cluster.</summary>

@@ -112,7 +112,7 @@ internal sealed class ChoiceTrials(ChoicePlane plane, ProtocolVersion version, C
         bool IsBeyond(MapPoint point)
         {
             var settings = writesWait ? point.Settings with { WriteRatePerS = 0 } : point.Settings;
-            return point.MissedBytes > BreakEvenStudy.GapBytesOf(in settings);
+            return point.MissedBytes > BreakEvenGap.BytesOf(settings.Under(ProtocolVersion.V2Recommended));
         }
 
         var sides = Outlines.Trace(cells, (x, y) => !IsExhausted && IsBeyond(_own.PointAt(new(x, y))) ? 1 : 0);

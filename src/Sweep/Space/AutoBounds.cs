@@ -1,0 +1,58 @@
+using static WalSweep.Sweep.Space.RecoveryParameters;
+using static WalSweep.Sweep.Space.VolumeParameters;
+
+namespace WalSweep.Sweep.Space;
+
+/// <summary>The bounds of the limits that follow a rule.</summary>
+internal static class AutoBounds
+{
+    private static readonly ParameterDefinition[] _ofGap =
+    [
+        WriteRate, CatchupRate, EntryBytes, VolumeBytes, RebuildRate, RecoveryParameters.RebuildTail, PlanDelay, ChangedFraction,
+        RateEstimate,
+    ];
+
+    public static (double Min, double Max) OfReservation(SpaceSpecs specs, AutoRule rule)
+    {
+        var (volume, rate) = (specs.Support(VolumeBytes), specs.Support(RebuildRate));
+        var shortest = new ScenarioParameters { VolumeBytes = volume.Min, RebuildRateBytesPerS = rate.Max };
+        var longest = new ScenarioParameters { VolumeBytes = volume.Max, RebuildRateBytesPerS = rate.Min };
+        rule.Compute(ref shortest, default);
+        rule.Compute(ref longest, default);
+        return (shortest.ReservationTtlS, longest.ReservationTtlS);
+    }
+
+    /// <summary>Exact if all scenarios have one gap. Otherwise from the checkpoint window to 7/8 of the device.</summary>
+    public static (double Min, double Max) OfRetention(SpaceSpecs specs, AutoRule rule)
+    {
+        var (window, device) = (specs.Support(CheckpointWindow), specs.Support(WalCapacityBytes));
+        if (OneCluster(specs) is not { } cluster)
+        {
+            return (window.Min, Math.Max(window.Max, Math.Floor(AutoRule.MostOfDevice * device.Max)));
+        }
+
+        var least = cluster with { CheckpointWindowBytes = window.Min, WalCapacityBytes = device.Min };
+        var most = cluster with { CheckpointWindowBytes = window.Max, WalCapacityBytes = device.Max };
+        rule.Compute(ref least, default);
+        rule.Compute(ref most, default);
+        return (least.RetentionBytes, most.RetentionBytes);
+    }
+
+    /// <summary>The values from which the break-even gap follows. Null unless all scenarios have the same.</summary>
+    public static ScenarioParameters? OneCluster(SpaceSpecs specs)
+    {
+        var cluster = new ScenarioParameters();
+        foreach (var parameter in _ofGap)
+        {
+            var (least, most) = specs.Support(parameter);
+            if (least != most)
+            {
+                return null;
+            }
+
+            parameter.Field!.Value.Set(ref cluster, least);
+        }
+
+        return cluster;
+    }
+}
