@@ -26,6 +26,7 @@ internal sealed class AutoRule
     private const double _leastInflightEntries = 1024;
     private const double _inflightOfPeakS = 0.1;
     private const double _inflightRoundTrips = 2;
+    private const double _leastValidReservationS = 1e-3;
     private const double _mostReservationS = 365 * _day;
     private const double _leastHorizonS = 8 * _hour;
     private const double _horizonMargin = 10;
@@ -87,7 +88,8 @@ internal sealed class AutoRule
     /// <summary>A retention of so many break-even gaps.</summary>
     public static AutoRule RetentionOfGaps(double gaps) => new(
         [
-            $"the break-even gap, from the rates as rate_estimate sees them, ",
+            $"{(gaps == 1 ? "" : FormattableString.Invariant($"{gaps} × "))}the break-even gap, ",
+            $"from the rates as rate_estimate sees them, ",
             $"at most 7/8 of wal_capacity_bytes and at least checkpoint_window",
         ],
         (ref ScenarioParameters p, in WeatherExtent _) =>
@@ -99,9 +101,12 @@ internal sealed class AutoRule
 
     /// <summary>A reservation_ttl of so many copies. Unlike the default, it can be shorter than <see cref="LeastReservationS"/>.</summary>
     public static AutoRule ReservationOfCopies(double copies) => new(
-        [$"{copies} × volume_bytes ÷ rebuild_rate, at most {_mostReservationS / _day} d"],
+        [$"{copies} × volume_bytes ÷ rebuild_rate, at least {_leastValidReservationS} s and at most {_mostReservationS / _day} d"],
         (ref ScenarioParameters p, in WeatherExtent _) =>
-            p.ReservationTtlS = Branchless.Min(_mostReservationS, copies * (p.VolumeBytes / p.RebuildRateBytesPerS)));
+        {
+            var wantedS = copies * (p.VolumeBytes / p.RebuildRateBytesPerS);
+            p.ReservationTtlS = Branchless.Min(_mostReservationS, Branchless.Max(_leastValidReservationS, wantedS));
+        });
 
     /// <summary>The default catchup_rate.</summary>
     public static double CatchupPerS(double writeRatePerS) => Math.Max(LeastCatchupPerS, writeRatePerS * CatchupOfWriteRate);

@@ -4,8 +4,8 @@ namespace WalSweep.Engine;
 internal static class BreakEvenGap
 {
     /// <summary>
-    /// In bytes. It is 0 if writes outrun the replay, and +∞ if they fill a link that the copy shares. Unless the parameters say that a
-    /// copy holds the writes, it streams them.
+    /// In bytes. Unless the parameters say that a copy holds the writes, it streams them. The gap is then 0 if writes outrun the replay,
+    /// and +∞ if they fill a link that the copy shares.
     /// </summary>
     /// <param name="p">The cluster.</param>
     /// <param name="estimate">What the rates of a replay and a copy are taken to be, as a multiple of the truth.</param>
@@ -16,17 +16,19 @@ internal static class BreakEvenGap
             return double.PositiveInfinity;
         }
 
-        // Writes that a copy holds must be replayed after it, so they delay both ways alike.
-        var holdsWrites = p.RebuildTail is RebuildTail.Held or RebuildTail.Rolling;
-        var competingPerS = holdsWrites ? 0 : p.WriteRatePerS;
-        var gainBytesPerS = Branchless.Max(0, (estimate * p.CatchupRatePerS) - competingPerS) * p.EntryBytes;
+        var replayPerS = estimate * p.CatchupRatePerS;
+        var gainBytesPerS = Branchless.Max(0, replayPerS - p.WriteRatePerS) * p.EntryBytes;
         var copyBytesPerS = estimate * p.CopyBytesPerS;
-        var forWholeVolume = gainBytesPerS * (p.PlanDelayS + (p.VolumeBytes / copyBytesPerS));
 
-        // A copy of the changed blocks grows with the gap too. If it grows more slowly, it only has to make up for the plan delay.
-        var copyTimePerReplayTime = p.ChangedFraction * gainBytesPerS / copyBytesPerS;
-        return copyTimePerReplayTime < 1
-            ? Branchless.Min(forWholeVolume, gainBytesPerS * p.PlanDelayS / (1 - copyTimePerReplayTime))
-            : forWholeVolume;
+        // A copy that holds the writes must replay them afterwards, from its checkpoint on. So during it, they delay both ways alike.
+        var holdsWrites = p.RebuildTail is RebuildTail.Held or RebuildTail.Rolling;
+        var forEmptyCopy = (gainBytesPerS * p.PlanDelayS) + (holdsWrites ? p.SnapshotLagBytes : 0);
+        var gapPerCopiedByte = (holdsWrites ? replayPerS * p.EntryBytes : gainBytesPerS) / copyBytesPerS;
+        var forWholeVolume = forEmptyCopy + (gapPerCopiedByte * p.VolumeBytes);
+
+        // A copy of the changed blocks grows with the gap too. If it grows more slowly, it only has to make up for its late start.
+        // As in V2 recommended's own rule, the blocks that change during the plan delay are left out.
+        var copyTimePerReplayTime = p.ChangedFraction * gapPerCopiedByte;
+        return copyTimePerReplayTime < 1 ? Branchless.Min(forWholeVolume, forEmptyCopy / (1 - copyTimePerReplayTime)) : forWholeVolume;
     }
 }
