@@ -8,7 +8,7 @@ namespace WalSweep.Sweep.Config;
 internal sealed class SpecReader(ErrorList errors, NumberReader numbers, string folder)
 {
     /// <summary>The word for "computed by the parameter's own rule".</summary>
-    public const string Auto = "auto";
+    public const string Auto = AutoSpec.Word;
 
     public const string Of = "of";
     public const string Times = "times";
@@ -21,8 +21,8 @@ internal sealed class SpecReader(ErrorList errors, NumberReader numbers, string 
     /// <summary>Dimensionless numbers: multipliers, weights and shapes.</summary>
     private static readonly ParameterDefinition _ratio = new(purpose: 0, Times, UnitKind.Ratio, 0, 1e6) { Meaning = "A pure number." };
 
-    /// <summary>A limit of 0 would be invalid.</summary>
-    private static readonly ParameterDefinition _ofClusterUnit = new(purpose: 0, Times, UnitKind.Ratio, 1e-3, 1e3) { Meaning = "A factor." };
+    private static readonly ParameterDefinition _ofClusterUnit =
+        new(purpose: 0, Times, UnitKind.Ratio, ClusterUnit.LeastTimes, ClusterUnit.MostTimes) { Meaning = "A factor." };
 
     private static readonly string[] _distributions = [.. DistributionFamily.All.Select(family => family.Name), Choice, Empirical];
 
@@ -178,10 +178,11 @@ internal sealed class SpecReader(ErrorList errors, NumberReader numbers, string 
         var baseParameter = given.Kind == JsonKind.Text ? ParameterSpace.Find(given.Text) : null;
         if (baseParameter is null)
         {
+            string[] units = ClusterUnit.Of(definition) is { } unit ? [unit.Name] : [];
             var hint = given.Kind == JsonKind.Text
-                ? NearestKey.Hint(given.Text, [.. ParameterSpace.All.Select(definition => definition.Key)])
+                ? NearestKey.Hint(given.Text, [.. units, .. ParameterSpace.All.Select(definition => definition.Key)])
                 : "";
-            errors.AddExpected(given, "the name of another parameter", hint);
+            errors.AddExpected(given, string.Join(" or ", [.. units, "the name of another parameter"]), hint);
         }
 
         var ratio = value.Find(Times) is { } times ? ReadDirect(_ratio, times) : null;

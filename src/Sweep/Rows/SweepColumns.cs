@@ -89,7 +89,7 @@ internal static class SweepMetadata
     /// parameters at their stored default are omitted, so that older and newer parts match.
     /// </summary>
     public static IEnumerable<KeyValuePair<string, string>> Settled(SweepConfig config) =>
-        ParameterSpace.All.Except(config.OwnParameters)
+        ParameterSpace.All.Except(config.OwnParameters).Except(config.Specs.Varied)
         .Where(definition => config.Specs[definition] is not (DrawnSpec or RelativeSpec { Ratio: DrawnSpec }))
             .Where(definition => !definition.IsNew || !ConfigLock.IsStoredDefault(config.Specs, definition))
             .Select(definition => Of(config, definition))
@@ -102,12 +102,12 @@ internal static class SweepMetadata
     private static KeyValuePair<string, string> Of(SweepConfig config, ParameterDefinition definition)
     {
         var spec = config.Specs[definition];
-        if (spec is AutoSpec)
+        if (spec is AutoSpec auto && definition != VolumeParameters.RetentionBytes)
         {
-            return new(RowColumn.RuleKeyPrefix + definition.Key, CorrectedMeanings.Stored(definition.AutoMeaning!));
+            return new(RowColumn.RuleKeyPrefix + definition.Key, CorrectedMeanings.Stored(auto.RuleOf(definition).Meaning));
         }
 
-        // A multiple of a constant is a constant too, and easier to read as one.
+        // A multiple of a constant is a constant too, and easier to read as one. So is an "auto" retention that has no column.
         var (min, max) = config.Specs.Support(definition);
         return min == max
             ? new($"{KeyPrefix}constant.{definition.Key}", Units.FormatExact(min, definition.Unit))

@@ -12,6 +12,10 @@ internal static class AutoBounds
         RateEstimate,
     ];
 
+    /// <summary>Everything that an "auto" retention is computed from.</summary>
+    public static IReadOnlyList<ParameterDefinition> InputsOfRetention { get; } =
+        [.. _ofGap, SnapshotLag, CheckpointWindow, WalCapacityBytes];
+
     public static (double Min, double Max) OfReservation(SpaceSpecs specs, AutoRule rule)
     {
         var (volume, rate) = (specs.Support(VolumeBytes), specs.Support(RebuildRate));
@@ -31,8 +35,9 @@ internal static class AutoBounds
             return (window.Min, Math.Max(window.Max, Math.Floor(AutoRule.MostOfDevice * device.Max)));
         }
 
-        var least = cluster with { CheckpointWindowBytes = window.Min, WalCapacityBytes = device.Min };
-        var most = cluster with { CheckpointWindowBytes = window.Max, WalCapacityBytes = device.Max };
+        var lag = specs.Support(SnapshotLag);
+        var least = cluster with { SnapshotLagBytes = lag.Min, CheckpointWindowBytes = window.Min, WalCapacityBytes = device.Min };
+        var most = cluster with { SnapshotLagBytes = lag.Max, CheckpointWindowBytes = window.Max, WalCapacityBytes = device.Max };
         rule.Compute(ref least, default);
         rule.Compute(ref most, default);
         return (least.RetentionBytes, most.RetentionBytes);

@@ -39,6 +39,8 @@ internal sealed class ConstantSpec(double value) : ParameterSpec
 /// <param name="times">The multiple of that unit.</param>
 internal sealed class AutoSpec(ClusterUnit? unit, double times) : ParameterSpec
 {
+    public const string Word = "auto";
+
     private readonly AutoRule? _rule = unit?.RuleOf(times);
 
     /// <summary>What a config spells "auto".</summary>
@@ -48,7 +50,17 @@ internal sealed class AutoSpec(ClusterUnit? unit, double times) : ParameterSpec
 
     public double Times => times;
 
+    /// <summary>"auto", or such as "2 × copy_time".</summary>
+    public string Text => unit is null ? Word : $"{Units.Format(times, UnitKind.Ratio)} × {unit.Name}";
+
     public AutoRule RuleOf(ParameterDefinition parameter) => _rule ?? parameter.Auto!;
+
+    /// <summary>Null if the parameter's own rule is no multiple of a unit. That of reservation_ttl has a floor of its own.</summary>
+    public AutoSpec? Multiplied(double factor, ParameterDefinition parameter)
+    {
+        var of = unit ?? (parameter == VolumeParameters.RetentionBytes ? ClusterUnit.BreakEvenGap : null);
+        return of?.Times(times * factor);
+    }
 }
 
 /// <summary>A multiple of another parameter's value in the same scenario.</summary>

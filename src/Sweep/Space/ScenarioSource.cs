@@ -15,6 +15,9 @@ public sealed class ScenarioSource
     private readonly AutoRule[] _autoRules;
     private readonly DurabilitySpec _durability;
 
+    /// <summary>The place of an "auto" retention among the <see cref="Varied"/> values; −1 if it has none.</summary>
+    private readonly int _autoRetentionIndex;
+
     /// <summary>Prepares the draws of a sweep that has the default <c>sampling</c>.</summary>
     /// <exception cref="ArgumentException">Some scenario would be invalid (<see cref="SpaceRules"/>).</exception>
     public ScenarioSource(SpaceSpecs specs, DurabilitySpec durability, ulong seed)
@@ -37,6 +40,7 @@ public sealed class ScenarioSource
         (Varied, VariedCount) = (specs.Varied, specs.VariedCount(durability));
         _variedSlots = [.. Varied.Select(definition => definition.Purpose)];
         _autoRules = AutoRulesOf(specs);
+        _autoRetentionIndex = specs.HasAutoRetention ? Array.IndexOf(_variedSlots, VolumeParameters.RetentionBytes.Purpose) : -1;
 
         var slots = _plan.Slots.ToHashSet();
         _assignments =
@@ -135,6 +139,11 @@ public sealed class ScenarioSource
         foreach (var rule in _autoRules)
         {
             rule.Compute(ref parameters, in extent);
+        }
+
+        if (_autoRetentionIndex >= 0)
+        {
+            varied[_autoRetentionIndex] = parameters.RetentionBytes;
         }
 
         return layout.Count;

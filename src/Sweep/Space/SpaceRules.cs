@@ -35,7 +35,7 @@ internal sealed class SpaceRules(SpaceSpecs specs, IEnumerable<ParameterDefiniti
     private RuleBreach? FutileRetention()
     {
         var (retention, window) = (RetentionBytes, CheckpointWindow);
-        if (!CanExceed(window, retention))
+        if (specs.HasAutoRetention || !CanExceed(window, retention))
         {
             return null;
         }
@@ -81,7 +81,18 @@ internal sealed class SpaceRules(SpaceSpecs specs, IEnumerable<ParameterDefiniti
             }
         }
 
-        specs.EvaluationOrder(out var circular);
+        // One mistake, one message: a multiple of a refused multiple has no range to check.
+        var refused = _breaches.Select(breach => breach.Concerned[0]).ToHashSet();
+        var order = specs.EvaluationOrder(out var circular);
+        foreach (var definition in order)
+        {
+            if (specs[definition] is RelativeSpec relative && refused.Contains(relative.BaseParameter))
+            {
+                refused.Add(definition);
+            }
+        }
+
+        _unsound.UnionWith(refused);
         foreach (var definition in circular)
         {
             var target = ((RelativeSpec)specs[definition]).BaseParameter;
@@ -99,7 +110,7 @@ internal sealed class SpaceRules(SpaceSpecs specs, IEnumerable<ParameterDefiniti
 
         return specs[target] switch
         {
-            AutoSpec => $"cannot be a multiple of {target.Key}, which is \"auto\" and computed last; give {target.Key} a value",
+            AutoSpec auto => $"cannot be a multiple of {target.Key}, which is \"{auto.Text}\" and computed last; give {target.Key} a value",
             ConstantSpec { Value: double.PositiveInfinity } =>
                 $"cannot be a multiple of {target.Key}, which is \"none\"; give {target.Key} a value",
             ChoiceSpec choice when choice.Values.Contains(double.PositiveInfinity) =>
@@ -122,6 +133,12 @@ internal sealed class SpaceRules(SpaceSpecs specs, IEnumerable<ParameterDefiniti
     private string? RangeError(ParameterDefinition definition)
     {
         var spec = specs[definition];
+        if (spec is AutoSpec { Unit: { } unit, Times: < ClusterUnit.LeastTimes or > ClusterUnit.MostTimes } multiple)
+        {
+            var range = string.Create(CultureInfo.InvariantCulture, $"{ClusterUnit.LeastTimes} and {ClusterUnit.MostTimes}");
+            return $"must lie between {range} × {unit.Name}, found {multiple.Text}";
+        }
+
         if (spec is AutoSpec)
         {
             return definition.AutoMeaning is null ? $"cannot be \"auto\"; expected {Units.Describe(definition.Unit)}" : null;

@@ -33,26 +33,29 @@ public sealed class SpaceSpecs
     public ParameterSpec this[ParameterDefinition definition] => _bySlot[definition.Purpose];
 
     /// <summary>
-    /// The parameters that become columns: drawn values and drawn multiples. Weather facts are left out, since every row has them anyway.
+    /// The parameters that become columns: drawn values, drawn multiples, and an "auto" retention that can differ between scenarios.
+    /// Weather facts are left out, since every row has them anyway.
     /// </summary>
-    public IReadOnlyList<ParameterDefinition> Varied =>
-        [
-            .. ParameterSpace.All.Where(definition =>
-                !definition.IsWeatherFact && this[definition] is DrawnSpec or RelativeSpec { Ratio: DrawnSpec }),
-        ];
+    public IReadOnlyList<ParameterDefinition> Varied => [.. ParameterSpace.All.Where(IsColumn)];
+
+    /// <summary>Whether the retention follows the break-even gap. It then lies between the checkpoint window and the device.</summary>
+    internal bool HasAutoRetention => this[VolumeParameters.RetentionBytes] is AutoSpec;
 
     /// <summary>The number of <see cref="Varied"/> parameters, plus one if the durability mode is drawn.</summary>
     public int VariedCount(DurabilitySpec durability) => Varied.Count + (durability.IsDrawn ? 1 : 0);
 
     /// <summary>
     /// A value's bounds, rounded as its samples are. Of the "auto" values, only retention_bytes and reservation_ttl have other bounds than
-    /// 0 and infinity.
+    /// 0 and infinity. Those of the retention are loose unless all scenarios have one break-even gap.
     /// </summary>
     /// <remarks>The specs must have no reference cycle (<see cref="EvaluationOrder"/>).</remarks>
     public (double Min, double Max) Support(ParameterDefinition definition)
     {
         switch (this[definition])
         {
+            case RelativeSpec relative when this[relative.BaseParameter] is AutoSpec:
+                // SpaceRules refuses this. The bounds of that "auto" may depend on this very value.
+                return (0, double.PositiveInfinity);
             case RelativeSpec relative:
                 var (baseMin, baseMax) = Support(relative.BaseParameter);
                 var (ratioMin, ratioMax) = RatioSupport(relative);
@@ -139,6 +142,13 @@ public sealed class SpaceSpecs
         circular = [.. ParameterSpace.All.Where(definition => !isOrdered[definition.Purpose])];
         return order;
     }
+
+    private bool IsColumn(ParameterDefinition definition) => this[definition] switch
+    {
+        DrawnSpec or RelativeSpec { Ratio: DrawnSpec } => !definition.IsWeatherFact,
+        AutoSpec when definition == VolumeParameters.RetentionBytes => Support(definition) is var (least, most) && least < most,
+        _ => false,
+    };
 
     private static (double Min, double Max) Direct(ParameterSpec spec) => spec switch
     {

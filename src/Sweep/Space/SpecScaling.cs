@@ -2,9 +2,14 @@ namespace WalSweep.Sweep.Space;
 
 internal static class SpecScaling
 {
-    /// <summary>A setting's value, multiplied in every scenario. Null for <c>auto</c>, and for measured values.</summary>
+    /// <summary>A setting's value, multiplied in every scenario. Null for measured values, and for most "auto" values.</summary>
     public static ParameterSpec? Times(ParameterSpec spec, double factor, ParameterDefinition setting)
     {
+        if (spec is AutoSpec auto)
+        {
+            return auto.Multiplied(factor, setting);
+        }
+
         var scaled = Times(spec, factor, setting.Max, setting.IsWhole);
         return spec.IsGivenInBytes ? scaled?.GivenInBytes(entryBytes => Times(spec.ForEntrySize(entryBytes), factor, setting)!) : scaled;
     }

@@ -81,7 +81,7 @@ internal sealed class Variant(
     public Variant WithSettings(IReadOnlyDictionary<ParameterDefinition, ParameterSpec> other) =>
         new(Name, Label, Origin, rules, other) { RecordedOutcomes = RecordedOutcomes, RecordedLosses = RecordedLosses };
 
-    /// <summary>The parameters that its settings change: those that it sets, and all multiples of them.</summary>
+    /// <summary>The parameters that its settings change: those that it sets, their multiples, and an "auto" retention.</summary>
     public HashSet<ParameterDefinition> ChangesIn(SpaceSpecs specs)
     {
         HashSet<ParameterDefinition> changed = [.. settings.Keys];
@@ -93,6 +93,11 @@ internal sealed class Variant(
                 [.. ParameterSpace.All.Where(one => specs[one] is RelativeSpec multiple && changed.Contains(multiple.BaseParameter))]);
         }
         while (changed.Count > before);
+
+        if (specs.HasAutoRetention && changed.Overlaps(AutoBounds.InputsOfRetention))
+        {
+            changed.Add(VolumeParameters.RetentionBytes);
+        }
 
         return changed;
     }

@@ -83,6 +83,19 @@ internal static partial class SchemaWriter
     private static JsonObject Parameters(ParameterSection section) =>
         Closed(Members(ParameterSpace.All.Where(definition => definition.Section == section), definition => definition.Key, Drawable));
 
+    /// <summary>Empty unless the parameter can be a multiple of a <see cref="ClusterUnit"/>.</summary>
+    public static JsonNode[] MultiplesOfClusterUnit(ParameterDefinition definition)
+    {
+        if (ClusterUnit.Of(definition) is not { } unit)
+        {
+            return [];
+        }
+
+        var times = new JsonObject { ["type"] = "number", ["minimum"] = ClusterUnit.LeastTimes, ["maximum"] = ClusterUnit.MostTimes };
+        var members = new JsonObject { [SpecReader.Of] = Constant(unit.Name), [SpecReader.Times] = times };
+        return [Closed(members, [SpecReader.Of, SpecReader.Times])];
+    }
+
     /// <summary>A parameter of a sweep, which can vary.</summary>
     private static JsonObject Drawable(ParameterDefinition definition)
     {
@@ -97,6 +110,7 @@ internal static partial class SchemaWriter
             Reference(SpecName(unit)),
             .. definition.AllowsNone ? [Reference(NoneName(unit))] : Array.Empty<JsonNode>(),
             .. definition.AutoMeaning is null ? [] : (JsonNode[])[Constant(SpecReader.Auto)],
+            .. MultiplesOfClusterUnit(definition),
         ]));
         parameter.Insert(1, "default", definition.Default is ConstantSpec { Value: var value } && Units.NeedsUnit(unit)
             ? Units.Format(value, unit)

@@ -63,6 +63,7 @@ internal static class ScenarioSchema
         Value(definition.Unit),
         .. definition.AllowsNone ? [Constant(Units.None)] : Array.Empty<JsonNode>(),
         .. definition.AutoMeaning is null ? [] : (JsonNode[])[Constant(SpecReader.Auto)],
+        .. MultiplesOfClusterUnit(definition),
     ]));
 
     /// <summary>A fault or a starting state.</summary>

@@ -223,7 +223,7 @@ internal sealed class ComparisonReader
         {
             _ when words.Length > 0 => words.Select((word, number) => Constant(word, number)),
             ConstantSpec single when NodeParameters.All.Contains(parameter) => [new(parameter, single.Value)],
-            AutoSpec auto => [new(parameter, auto, SpecReader.Auto)],
+            AutoSpec auto => [new(parameter, auto, auto.Text)],
             ChoiceSpec choice when _sweep.TypedChoices.TryGetValue(parameter, out var typed) => typed.Zip(choice.Values, Constant),
             RelativeSpec multiple => RoundValues.Of(multiple.Ratio, UnitKind.Ratio, _entryBytes)
                 .Select(ratio => Multiple(multiple, ratio.Text, ratio.Value)),
