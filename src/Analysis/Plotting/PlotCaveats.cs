@@ -29,7 +29,7 @@ internal static class PlotCaveats
         }
 
         var retention = VolumeParameters.RetentionBytes;
-        if (plan.HasDefaultAxes && !IsUsed(retention.Column) && plan.Fields.Varied.Any(field => field.Parameter == retention))
+        if (plan.HasDefaultAxes && !IsUsed(retention.Column) && plan.Fields.Chosen.Any(field => field.Parameter == retention))
         {
             yield return "Retentions are mixed.";
         }

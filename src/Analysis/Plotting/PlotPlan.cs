@@ -182,7 +182,7 @@ internal sealed record PlotPlan
         }
 
         var (across, up, by) = (Named("--across", Request.Across), Named("--up", Request.Up), Named("--by", Request.By));
-        List<RowField> free = [.. Fields.Varied.Except(taken).Where(field => ValueCount(field) != 1)];
+        List<RowField> free = [.. Fields.Chosen.Except(taken).Where(field => ValueCount(field) != 1)];
         if (up?.Derived == DerivedValue.WriteBytes)
         {
             free.RemoveAll(field => field.Parameter == VolumeParameters.WriteRate);

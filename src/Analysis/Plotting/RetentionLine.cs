@@ -26,7 +26,7 @@ internal sealed class RetentionLine(PlotPlan plan, int version, int panel)
     internal static string Label(PlotPlan plan)
     {
         bool CanExceed(ParameterDefinition one, ParameterDefinition other) =>
-            plan.Fields.Specs.Any(specs => specs.Support(one).Max > specs.Support(other).Min);
+            plan.Fields.Specs.Any(specs => !specs.HasAutoRetention && specs.Support(one).Max > specs.Support(other).Min);
         var floor = CanExceed(CheckpointWindow, RetentionBytes) ? ", at least the checkpoint window" : "";
         var ceiling = CanExceed(RetentionBytes, WalCapacityBytes) ? ", at most the WAL device" : "";
         return $"missed WAL = retention{floor}{ceiling}";

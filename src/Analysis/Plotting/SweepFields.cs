@@ -21,6 +21,10 @@ internal sealed class SweepFields(SweepConfig config, PlotScan rows, IReadOnlyLi
         .Where(one => one.Parameter != WeatherParameters.Outage || config.Specs.Support(WeatherParameters.Outages).Max > 0)
         .OrderBy(one => (one.Parameter != WeatherParameters.Outage, one.Parameter != VolumeParameters.WriteRate));
 
+    /// <summary>The same without "auto" values, which only follow the others.</summary>
+    internal IEnumerable<RowField> Chosen =>
+        Varied.Where(one => Specs.Any(specs => specs[one.Parameter!] is not AutoSpec && FixedValue(one.Parameter!, [specs]) is null));
+
     /// <summary>Null if it varies.</summary>
     internal static double? FixedValue(ParameterDefinition parameter, IEnumerable<SpaceSpecs> specs) =>
         specs.Select(one => one.Support(parameter)).Distinct().ToList() is [var (min, max)] && min == max ? min : null;

@@ -10,9 +10,21 @@ internal static partial class SpecText
         ConstantSpec constant => Units.Format(constant.Value, unit),
         RelativeSpec multiple => $"{multiple.Ratio.Text(UnitKind.Ratio)} × {multiple.BaseParameter.Key}{multiple.LeastText(unit)}",
         DrawnSpec { Distribution: var drawn } => $"{Units.Format(drawn.Min, unit)} to {Units.Format(drawn.Max, unit)}",
-        AutoSpec { Unit: { } of } multiple => $"{Units.Format(multiple.Times, UnitKind.Ratio)} × {of.Name}",
-        _ => SpecReader.Auto,
+        _ => ((AutoSpec)spec).Text,
     };
+
+    /// <summary>The retention, such as "64 MiB to 16 GiB" or "auto". A rule gets its size too, if all scenarios have the same.</summary>
+    public static string RetentionText(this SpaceSpecs specs)
+    {
+        var (leastBytes, mostBytes) = specs.Support(VolumeParameters.RetentionBytes);
+        var least = Brief(leastBytes, UnitKind.Size);
+        if (specs[VolumeParameters.RetentionBytes] is AutoSpec auto)
+        {
+            return leastBytes == mostBytes ? $"{auto.Text} ({NumberText.Bytes(leastBytes)})" : auto.Text;
+        }
+
+        return leastBytes == mostBytes ? least : $"{least} to {Brief(mostBytes, UnitKind.Size)}";
+    }
 
     /// <summary>A change for people to read, such as "retention_bytes=1 × checkpoint_window".</summary>
     public static string Spelled(Change change) =>

@@ -80,6 +80,8 @@ internal sealed class ClusterMap
         RelativeSpec { Ratio: ConstantSpec times } multiple =>
             ["--at", $"{one.Key}.of={multiple.BaseParameter.Key}", "--at", $"{one.Key}.times={Units.Format(times.Value, UnitKind.Ratio)}"],
         ConstantSpec constant => ArgumentsOf(one, constant.Value),
+        AutoSpec { Unit: { } unit } multiple =>
+            ["--at", $"{one.Key}.of={unit.Name}", "--at", $"{one.Key}.times={Units.Format(multiple.Times, UnitKind.Ratio)}"],
         _ => ["--at", $"{one.Key}={SpecReader.Auto}"],
     });
 
@@ -176,14 +178,18 @@ internal sealed class ClusterMap
         return null;
     }
 
-    /// <summary>The retention of a variant that sets its own, unless that varies over the map.</summary>
+    /// <summary>The retention of a variant that sets its own, unless that is a size which varies over the map.</summary>
     internal string OwnRetention(ProtocolVersion version)
     {
+        var own = (version as Variant)?.Settings.GetValueOrDefault(VolumeParameters.RetentionBytes);
+        if (own is AutoSpec)
+        {
+            return $"retention {MapAxis.TextOf(VolumeParameters.RetentionBytes, _scenario.Specs.For(version), _varied)}";
+        }
+
         double At(double corner) => ScenarioAt(Across.ValueAt(corner), Up.ValueAt(corner)).Specs.For(OneCluster.Fixed(version))
             .Support(VolumeParameters.RetentionBytes).Min;
-        return version is Variant variant && variant.Settings.ContainsKey(VolumeParameters.RetentionBytes) && At(0) == At(1)
-            ? $"keeps {NumberText.Bytes(At(0))}"
-            : "";
+        return own is not null && At(0) == At(1) ? $"keeps {NumberText.Bytes(At(0))}" : "";
     }
 
     private double ValueOf(ParameterDefinition parameter) => _scenario.Specs.Support(parameter).Min;

@@ -34,6 +34,8 @@ internal sealed class ClusterTrials
     /// <summary>Whether its trials have taken too long. <see cref="KindAt(double, double)"/> then simulates no more.</summary>
     internal bool IsExhausted => Events > _mostEvents;
 
+    internal ParameterSpec SpecOf(ParameterDefinition setting) => _cluster.Specs.For(_version)[setting];
+
     /// <summary>Sets how many more events its trials may take.</summary>
     internal void Allow(long events) => _mostEvents = Events + events;
 

@@ -197,6 +197,12 @@ internal sealed class EdgeNamer(ClusterTrials trials, Outlines outlines, IReadOn
             return threshold with { Label = _outlastsCopy.Label, Clause = _outlastsCopy.Clause };
         }
 
+        if (threshold.Setting == ReservationTtl && trials.SpecOf(ReservationTtl) is AutoSpec { Unit: not null } multiple)
+        {
+            var limit = $"{NumberText.Plain(multiple.Times)} × copy time";
+            return threshold with { Label = $"replay takes {limit}", Clause = $"the replay takes longer than {limit}" };
+        }
+
         var value = axes.Contains(threshold.Setting)
             ? threshold.Setting.Key
             : MapAxis.Text(threshold.Setting.Field!.Value.Get(ref settings), threshold.Setting.Unit);

@@ -32,7 +32,7 @@ internal sealed class MapAxis(ParameterRange range, double? entryBytes)
             return $"{NumberText.Plain(times.Value)} × {multiple.BaseParameter.Key.Replace('_', ' ')}{least}";
         }
 
-        return specs[parameter] is AutoSpec ? SpecReader.Auto : Shown(specs.Support(parameter).Min);
+        return specs[parameter] is AutoSpec auto ? auto.Text.Replace('_', ' ') : Shown(specs.Support(parameter).Min);
     }
 
     internal double ValueAt(double fraction)

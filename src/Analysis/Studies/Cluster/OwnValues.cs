@@ -17,6 +17,7 @@ internal sealed class OwnValues(SweepConfig config)
         var (kept, device) = (specs.Support(RetentionBytes), specs.Support(WalCapacityBytes));
         var isCapped = (specs[RetentionBytes], specs[WalCapacityBytes]) switch
         {
+            (AutoSpec, _) => false,
             (RelativeSpec one, _) when one.BaseParameter == WalCapacityBytes => SpaceSpecs.RatioSupport(one).Max > 1,
             (_, RelativeSpec other) when other.BaseParameter == RetentionBytes => SpaceSpecs.RatioSupport(other).Min < 1,
             (RelativeSpec one, RelativeSpec other) when one.BaseParameter == other.BaseParameter =>

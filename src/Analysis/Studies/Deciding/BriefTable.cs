@@ -1,3 +1,5 @@
+using static WalSweep.Sweep.Space.VolumeParameters;
+
 namespace WalSweep.Analysis.Studies;
 
 /// <summary>The answer's table as a terminal shows it: the versions, a shared link that strands replicas, and the advice.</summary>
@@ -8,21 +10,15 @@ internal sealed class BriefTable(DecidingFindings deciding, DecidingRow? patched
     private List<DecidingRow> Rows => deciding.Rows.FindAll(
         row => row.Kind == RowRole.AsConfigured || row == patched || row == deciding.Advice || row == deciding.StrandingOnSharedLink);
 
-    /// <summary>The range of the retention, such as "64 MiB to 16 GiB". Null unless all versions that obey one have the same.</summary>
+    /// <summary>The retention, such as "64 MiB to 16 GiB" or "auto". Null unless all versions that obey one have the same.</summary>
     internal string? Retention
     {
         get
         {
             var specs = deciding.Scenarios.Config.Specs;
             var obeying = Rows.Select(row => row.Version).Where(RetainedWal.FollowsSetting);
-            var ranges = obeying.Select(version => specs.For(version).Support(VolumeParameters.RetentionBytes)).Distinct().ToList();
-            if (ranges is not [var (leastBytes, mostBytes)])
-            {
-                return null;
-            }
-
-            var least = SpecText.Brief(leastBytes, UnitKind.Size);
-            return leastBytes == mostBytes ? least : $"{least} to {SpecText.Brief(mostBytes, UnitKind.Size)}";
+            var retentions = obeying.Select(specs.For).DistinctBy(own => (own.RetentionText(), own.Support(RetentionBytes))).ToList();
+            return retentions is [var only] ? only.RetentionText() : null;
         }
     }
 

@@ -51,7 +51,10 @@ internal sealed record CountedMap(List<RetentionRow> Rows, bool HasOneMode, bool
         var row = RowOf(
             usesRetention && leastBytes == mostBytes ? new(leastBytes, mostBytes) : null,
             index => whole?.GridOf(0, index) ?? fine?.First!.GridOf(0, index) ?? counts.Kinds.GridOf(index));
-        var mixesRetentions = usesRetention && leastBytes < mostBytes && map.Name == MapPlan.OutageByWriteRate;
+
+        // An "auto" retention is one setting, whatever sizes it gives.
+        var hasSeveral = leastBytes < mostBytes && !config.Specs.HasAutoRetention;
+        var mixesRetentions = usesRetention && hasSeveral && map.Name == MapPlan.OutageByWriteRate;
         return new([row], config.Durability.Modes.Count == 1 || whole is not null, isClean && !mixesRetentions);
     }
 }

@@ -63,10 +63,11 @@ internal sealed record SampledMap(Axis X, Axis Y, double ExplainedShare)
         return new RetentionRow(retention, sample.Versions.ConvertAll(one => new RegionPanel(one.Version, CellsOf(placed[one.Version]))));
     });
 
-    /// <summary>A single null if the sweep has a range of retentions, or if no version uses them.</summary>
+    /// <summary>A single null if the sweep has a range of retentions or several that follow a rule, or if no version uses them.</summary>
     private static List<RetentionRange?> RetentionsOf(RegionSample sample)
     {
-        var listed = RegionSample.FewValues(sample.Swept.Where(one => one.IsOnMap).Select(one => one.RetentionBytes), _mostListedValues);
+        var mostRows = sample.Config.Specs.HasAutoRetention ? 1 : _mostListedValues;
+        var listed = RegionSample.FewValues(sample.Swept.Where(one => one.IsOnMap).Select(one => one.RetentionBytes), mostRows);
         var isUsed = sample.Versions.Exists(one => RetainedWal.UsesSweptRetention(one.Version));
         return listed.Count > 0 && isUsed ? [.. listed.Select(bytes => new RetentionRange(bytes, bytes))] : [null];
     }
@@ -91,9 +92,11 @@ internal sealed record SampledMap(Axis X, Axis Y, double ExplainedShare)
         static AxisUnit UnitOf(ParameterDefinition parameter) =>
             parameter.Unit is UnitKind.EntryRate or UnitKind.ByteRate ? AxisUnit.BytesPerSecond : MapPlan.UnitOf(parameter.Unit);
         var varied = sample.Config.Specs.Varied.Where(parameter => Units.Words(parameter.Unit).Length == 0).ToList();
-        var hasRows = RetentionsOf(sample) is not [null];
+
+        // An "auto" retention follows the other quantities, so a reader could not move along its axis.
+        var omitsRetention = RetentionsOf(sample) is not [null] || sample.Config.Specs.HasAutoRetention;
         bool CanBeAxis(ParameterDefinition parameter) => parameter == WeatherParameters.Outage || parameter == VolumeParameters.WriteRate
-            || (varied.Contains(parameter) && !(hasRows && parameter == VolumeParameters.RetentionBytes));
+            || (varied.Contains(parameter) && !(omitsRetention && parameter == VolumeParameters.RetentionBytes));
         var parameters = _preferred.Union(varied).Where(CanBeAxis).ToList();
         var values = sample.ValuesOf(scenarios, parameters.ConvertAll(parameter => (parameter.Column, UnitOf(parameter))));
         return [.. parameters.Zip(values, (parameter, own) => QuantityOf(parameter, own, UnitOf(parameter))).OfType<Quantity>()];

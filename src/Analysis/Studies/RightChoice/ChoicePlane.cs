@@ -86,9 +86,14 @@ internal sealed record ChoicePlane(SweepConfig Cluster, MapAxis Across, MapAxis 
     internal string TextOf(ParameterDefinition parameter) =>
         MapAxis.Text(ValueOf(parameter), parameter.Unit, MapPlan.EntryBytesOf(parameter, Cluster.Specs, []));
 
-    /// <summary>A size with its typical value. If the config ties it to the volume, it keeps that tie and no other.</summary>
+    /// <summary>A size with its typical value. It keeps its rule, or a tie to the volume, but no other tie.</summary>
     private static ParameterSpec Held(SpaceSpecs typical, ParameterDefinition size)
     {
+        if (typical[size] is AutoSpec auto)
+        {
+            return auto;
+        }
+
         var bytes = typical.Support(size).Min;
         return FollowsVolume(typical, size)
             ? new RelativeSpec(VolumeBytes, new ConstantSpec(bytes / typical.Support(VolumeBytes).Min))
@@ -102,7 +107,9 @@ internal sealed record ChoicePlane(SweepConfig Cluster, MapAxis Across, MapAxis 
     private static ChoiceSpec OutagesAroundEdges(SpaceSpecs specs)
     {
         var bytesPerS = specs.Support(WriteRate).Min * specs.Support(EntryBytes).Min;
-        var firstEdgeS = Math.Min(KeptBytesOf(specs), specs.Support(VolumeBytes).Min) / bytesPerS;
+        var smallestBytes = specs.Support(VolumeBytes).Min;
+        var keptBytes = KeptBytesOf(specs.With(VolumeBytes, new ConstantSpec(smallestBytes)));
+        var firstEdgeS = Math.Min(keptBytes, smallestBytes) / bytesPerS;
         var lastEdgeS = specs.Support(WalCapacityBytes).Max / bytesPerS;
         var longestS = Math.Clamp(_beyondEdges * lastEdgeS, 1, Math.Min(_longestOutageS, Outage.Max));
         var shortestS = Math.Min(firstEdgeS / _beyondEdges, longestS / _leastOutageRatio);

@@ -76,8 +76,7 @@ internal sealed record RightChoice(ProtocolVersion V2, List<ChoiceMaps> Rows)
         // Limits hide each other, so the advised retention comes with the other advised limits. The map keeps the config's hardware,
         // so it cannot use a retention that was advised for a larger device or a faster replay.
         var changesOnlyLimits = advice.TrueForAll(change => V2Limit.All.Any(limit => limit.Setting == change.Setting));
-        var isTied = ChoicePlane.FollowsVolume(config.Specs.For(v2), VolumeParameters.RetentionBytes);
-        var isAdvised = changesOnlyLimits && !isTied && advice.Exists(change => change.Setting == VolumeParameters.RetentionBytes);
+        var isAdvised = changesOnlyLimits && advice.Count > 0 && TunesRetention(config.Specs.For(v2), advice);
         var limits = isAdvised ? advice : [];
         var planes = ChoicePlane.Both(config.With(config.Specs.For(v2), config.Durability), limits);
         if (planes.Count == 0)
@@ -104,6 +103,14 @@ internal sealed record RightChoice(ProtocolVersion V2, List<ChoiceMaps> Rows)
 
     internal ProtocolVersion VersionOf(ChoicePanel panel) =>
         panel.Version == ProtocolVersion.V2.Name ? V2 : Versions.First(version => version.Name == panel.Version);
+
+    /// <summary>Whether the retention is a rule after the advice, or an advised size that replaces no tie to the volume.</summary>
+    private static bool TunesRetention(SpaceSpecs specs, List<SettingChange> advice)
+    {
+        var retention = VolumeParameters.RetentionBytes;
+        var advised = advice.FindLast(change => change.Setting == retention)?.Spec;
+        return (advised ?? specs[retention]) is AutoSpec || (advised is not null && !ChoicePlane.FollowsVolume(specs, retention));
+    }
 
     /// <summary>Null unless the config has variants of its own that change V2's rules.</summary>
     private static string? OnOtherRules(SweepConfig config)

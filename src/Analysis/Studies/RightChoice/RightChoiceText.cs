@@ -110,12 +110,18 @@ internal sealed class RightChoiceText(RightChoice map)
         {
             true when map.IsAdvised && plane.IsOverVolumes && !isCapped => "(tuned)",
             false when double.IsFinite(timerS) => $"for {NumberText.Duration(timerS)}",
-            _ => "of WAL",
+            _ => null,
         };
+        if (plane.Cluster.Specs.HasAutoRetention)
+        {
+            var rule = $"retention {MapAxis.TextOf(VolumeParameters.RetentionBytes, plane.Cluster.Specs, varied: [])}";
+            return detail is null ? [$"{version.Label},", rule] : [$"{version.Label},", rule, detail];
+        }
+
         var kept = plane.IsOverVolumes && plane.Cluster.Specs[VolumeParameters.RetentionBytes] is RelativeSpec { Ratio: ConstantSpec ratio }
             ? $"{NumberText.Plain(ratio.Value)} × volume"
             : NumberText.Bytes(plane.KeptBytes);
-        return [$"{version.Label},", $"keeps {kept}", detail];
+        return [$"{version.Label},", $"keeps {kept}", detail ?? "of WAL"];
     }
 
     /// <summary>Null unless V2 makes both mistakes, and its early rebuilds lie above its long replays.</summary>

@@ -43,6 +43,27 @@ public sealed class RightChoiceTests(ITestOutputHelper output)
         Assert.Contains("keeps 1 × volume", new RightChoiceText(map).HeadingOf(plane, panels[^2]));
     }
 
+    [Theory]
+    [InlineData("\"64MiB\"")]
+    [InlineData("\"auto\"")]
+    [InlineData("""{ "of": "volume_bytes", "times": 0.01 }""")]
+    public void With_the_advised_rules_V2_chooses_rightly_on_every_volume(string retention)
+    {
+        var config = Configs.With($$"""
+            "parameters": { "catchup_rate": "200MiB/s", "wal_capacity_bytes": "8TiB", "retention_bytes": {{retention}} }
+            """);
+        List<SettingChange> advice = [SettingChange.Lifting(RecoveryParameters.NoProgressRounds)];
+        advice.AddRange(config.Specs.HasAutoRetention ? [] : [new(VolumeParameters.RetentionBytes, AutoSpec.Instance)]);
+
+        var map = RightChoice.Of(config, ProtocolVersion.V2, advice, new(default))!;
+
+        var (plane, panels) = map.Rows[1];
+        Assert.All([ChoiceKind.RebuildsTooSoon, ChoiceKind.ReplaysTooLong], kind => Assert.True(panels[^2].Outlines.ShareOf(kind) < 0.005));
+        Assert.All([ChoiceKind.CatchesUp, ChoiceKind.Rebuilds], kind => Assert.True(panels[^2].Outlines.ShareOf(kind) > 0.1));
+        Assert.Equal(double.PositiveInfinity, plane.ValueOf(RecoveryParameters.NoProgressRounds));
+        Assert.Equal(["V2,", "retention auto", "(tuned)"], new RightChoiceText(map).HeadingOf(plane, panels[^2]));
+    }
+
     /// <summary>Only points on an edge, or on an island that is too small to be found, may differ.</summary>
     [Fact]
     [Sampled]

@@ -78,24 +78,20 @@ internal sealed record Example(
     public Example With(ParameterDefinition parameter, double value) => this with { Values = Values.SetItem(parameter, value) };
 
     /// <summary>All parameters under a version, with the defaults filled in. Without one, no variant's settings apply.</summary>
-    public ScenarioParameters Resolve(ProtocolVersion? version = null) => ScenarioParameters.For(Timeline, defaults =>
+    public ScenarioParameters Resolve(ProtocolVersion? version = null)
     {
-        foreach (var (parameter, value) in Values)
-        {
-            parameter.Field!.Value.Set(ref defaults, value);
-        }
-
         var variant = Variants.Find(candidate => candidate.Equals(version));
-        if (variant is not null)
+        var timeline = Timeline;
+        var parameters = ScenarioParameters.For(timeline, defaults => WithValues(defaults, variant));
+
+        // The defaults know neither an "auto" retention nor a multiple of a cluster's unit.
+        foreach (var (parameter, spec) in variant?.Settings ?? ImmutableDictionary<ParameterDefinition, ParameterSpec>.Empty)
         {
-            foreach (var parameter in variant.Settings.Keys)
-            {
-                parameter.Field!.Value.Set(ref defaults, ValueUnder(variant, parameter));
-            }
+            (spec as AutoSpec)?.RuleOf(parameter).Compute(ref parameters, WeatherExtent.Of(timeline, parameters.WriteRatePerS));
         }
 
-        return defaults with { Durability = Durability };
-    });
+        return parameters;
+    }
 
     /// <summary>Its faults and its parameters as a sentence.</summary>
     public string Text()
@@ -205,6 +201,21 @@ internal sealed record Example(
         }
 
         return text.ToString();
+    }
+
+    private ScenarioParameters WithValues(ScenarioParameters defaults, Variant? variant)
+    {
+        foreach (var (parameter, value) in Values)
+        {
+            parameter.Field!.Value.Set(ref defaults, value);
+        }
+
+        foreach (var parameter in variant?.Settings.Keys ?? [])
+        {
+            parameter.Field!.Value.Set(ref defaults, ValueUnder(variant!, parameter));
+        }
+
+        return defaults with { Durability = Durability };
     }
 
     /// <summary>
