@@ -119,7 +119,10 @@ internal sealed record FleetStudy(FleetSpec Fleet, List<FleetYear> Years, List<C
     {
         static bool AllowsIt(VolumeClass one) => ChangeList.Allows(one.Config, ProtocolVersion.V2, [ChangeSet.LargestRetention]);
         static double LeastRetention(SpaceSpecs specs) => specs.Support(VolumeParameters.RetentionBytes).Min;
-        static bool GetsMore(VolumeClass one) => LeastRetention(one.Config.Specs.For(MoreRetention)) > LeastRetention(one.Config.Specs);
+
+        // An "auto" retention already keeps all the WAL that is worth a replay.
+        static bool GetsMore(VolumeClass one) => !one.Config.Specs.HasAutoRetention
+            && LeastRetention(one.Config.Specs.For(MoreRetention)) > LeastRetention(one.Config.Specs);
 
         var comparesBoth = versions.Contains(ProtocolVersion.V2) && versions.Contains(ProtocolVersion.V2Recommended);
         var isListed = versions.Any(version => version.Name == MoreRetention.Name || version.Label == MoreRetention.Label);

@@ -32,7 +32,8 @@ internal sealed class ClassSource
         {
             Weather = weather.SummaryOf(group.Role),
             HasAutoHorizon = source.AutoRules.Contains(AutoRule.Horizon),
-            HasAutoReservation = source.AutoRules.Contains(AutoRule.ReservationTtl),
+            ReservationRule = source.RuleOf(RecoveryParameters.ReservationTtl),
+            RetentionRule = source.RuleOf(VolumeParameters.RetentionBytes),
         };
     }
 
@@ -42,5 +43,7 @@ internal sealed class ClassSource
         public ScenarioSource Draws { get; } = new(specs, config.Durability, config.Seed, Sampler.Random);
 
         public AutoRule[] AutoRules { get; } = ScenarioSource.AutoRulesOf(specs);
+
+        public AutoRule? RuleOf(ParameterDefinition limit) => (specs[limit] as AutoSpec)?.RuleOf(limit);
     }
 }

@@ -42,9 +42,18 @@ internal sealed class NodeLimits
         var own = volume.Parameters;
         own.CatchupRatePerS = Math.Min(own.CatchupRatePerS, _bandwidthBytesPerS / own.EntryBytes);
         own.RebuildRateBytesPerS = Math.Min(own.RebuildRateBytesPerS, _bandwidthBytesPerS);
-        if (volume.HasAutoReservation)
+        if (volume.ReservationRule is { } reservation)
         {
-            own.ReservationTtlS = AutoRule.ReservationS(own.VolumeBytes, Math.Min(own.RebuildRateBytesPerS, CopyBytesPerS));
+            var crowded = own with { RebuildRateBytesPerS = Math.Min(own.RebuildRateBytesPerS, CopyBytesPerS) };
+            reservation.Compute(ref crowded, default);
+            own.ReservationTtlS = crowded.ReservationTtlS;
+        }
+
+        if (volume.RetentionRule is { } retention)
+        {
+            var crowded = WithShareOfLink(in own);
+            retention.Compute(ref crowded, default);
+            own.RetentionBytes = crowded.RetentionBytes;
         }
 
         if (volume.HasAutoHorizon)
@@ -54,6 +63,13 @@ internal sealed class NodeLimits
 
         return own;
     }
+
+    /// <summary>A replay gets the same share as a copy. Its rate includes the live writes, and so does a shared copy's.</summary>
+    private ScenarioParameters WithShareOfLink(in ScenarioParameters own) => own with
+    {
+        CatchupRatePerS = Math.Min(own.CatchupRatePerS, own.WriteRatePerS + (CopyBytesPerS / own.EntryBytes)),
+        RebuildRateBytesPerS = Math.Min(own.RebuildRateBytesPerS, own.SharedBytesPerS + CopyBytesPerS),
+    };
 
     /// <summary>How long a volume keeps its turn for a copy at its own rate, with the wait for the control plane.</summary>
     private static double TurnDurationS(in ScenarioParameters own) =>

@@ -20,8 +20,11 @@ internal sealed class VolumeScenario(in ScenarioParameters parameters, Fault[] f
     /// <summary>Whether its horizon is "auto", and so grows with the work of the whole node.</summary>
     public bool HasAutoHorizon { get; init; }
 
-    /// <summary>Whether its reservation_ttl is "auto", and so grows with the time of a copy on a crowded link.</summary>
-    public bool HasAutoReservation { get; init; }
+    /// <summary>Null unless its reservation_ttl follows the time of a copy, which is longer on a crowded link.</summary>
+    public AutoRule? ReservationRule { get; init; }
+
+    /// <summary>Null unless its retention follows the break-even gap, which a crowded link moves.</summary>
+    public AutoRule? RetentionRule { get; init; }
 
     public double WritesBytesPerS => _parameters.WriteRatePerS * _parameters.EntryBytes;
 

@@ -55,9 +55,9 @@ internal static class ServerAssumptions
 
     private static string ValueOf(SpaceSpecs specs, ParameterDefinition parameter)
     {
-        if (specs[parameter] is AutoSpec)
+        if (specs[parameter] is AutoSpec auto)
         {
-            return SpecReader.Auto;
+            return auto.Text;
         }
 
         // A distribution without an upper end is cut off at the parameter's limit, which says nothing about it.

@@ -147,7 +147,10 @@ internal sealed class SizePlanner
         var doesAsWell = TestAgainst(justEnough, curve.SizesDevice ? planned : justEnough);
         bool OwnIsEnough(ParameterDefinition setting)
         {
-            var isTooSmall = (setting == sized || setting == device) && config.Specs.Support(setting).Min < curve.SizeFor(share);
+            // A rule gives each scenario its own size, so it may be enough although some get less.
+            var (leastBytes, mostBytes) = config.Specs.Support(setting);
+            var ownBytes = config.Specs[setting] is AutoSpec ? mostBytes : leastBytes;
+            var isTooSmall = (setting == sized || setting == device) && ownBytes < curve.SizeFor(share);
             return !isTooSmall && doesAsWell(With(planned, setting, config.Specs[setting]));
         }
 

@@ -40,13 +40,14 @@ public sealed class NodeTrialTests
 
     /// <summary>Alone, a copy of 200 GiB takes 1,024 s. The link has room for a quarter of that rate, and two volumes.</summary>
     [Theory]
-    [InlineData("auto", 1, 4096)]
-    [InlineData("auto", All, 8192)]
-    [InlineData("20min", All, 1200)]
+    [InlineData("\"auto\"", 1, 4096)]
+    [InlineData("\"auto\"", All, 8192)]
+    [InlineData("""{ "of": "copy_time", "times": 0.5 }""", All, 4096)]
+    [InlineData("\"20min\"", All, 1200)]
     public void The_default_time_for_a_replay_is_that_of_a_copy_on_the_crowded_link(string limit, double atOnce, double limitS)
     {
         var scenario = Source(2, $$"""
-            "parameters": { "volume_bytes": "200GiB", "write_rate": "1MiB/s", "reservation_ttl": "{{limit}}" }
+            "parameters": { "volume_bytes": "200GiB", "write_rate": "1MiB/s", "reservation_ttl": {{limit}} }
             """).Draw(0);
 
         var limits = new NodeLimits(scenario, 52 << 20, new(VolumeOrder.Arrival, atOnce), fitting: []);
