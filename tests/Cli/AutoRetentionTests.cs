@@ -41,6 +41,24 @@ public sealed partial class AutoRetentionTests
         Assert.Equal(own.RetentionBytes, example.Resolve(twice).RetentionBytes);
     }
 
+    /// <summary>By default, the gap is about 815 MiB, which the writes fill in 209 s.</summary>
+    [Theory]
+    [InlineData("\"auto\"", 0)]
+    [InlineData("""{ "of": "break_even_gap", "times": 0.5 }""", 1)]
+    public void A_scenario_file_can_have_the_rule(string retention, int rebuilds)
+    {
+        using var folder = new TemporaryFolder();
+        File.WriteAllText(folder["x.json"], $$"""
+            { "title": "x", "parameters": { "retention_bytes": {{retention}}, "rebuild_tail": "auto" },
+              "timeline": [{ "time": "1s", "fault": "link_down", "node": 1 }, { "time": "150s", "fault": "link_up", "node": 1 }],
+              "expect": { "v2": { "rebuilds": {{rebuilds}} } } }
+            """);
+
+        var (output, _) = TestCli.Expect(ExitCode.Done, "compare", folder["x.json"]);
+
+        MessageAssert.Has($"{rebuilds} ✓", output);
+    }
+
     [Fact]
     [Heavy]
     public void A_sweep_resumes_verifies_and_plots()

@@ -37,8 +37,7 @@ internal sealed class SpecReader(ErrorList errors, NumberReader numbers, string 
         {
             { Kind: JsonKind.Text, Text: Units.None } => new ConstantSpec(double.PositiveInfinity),
             { Kind: JsonKind.Text, Text: Auto } when definition != RecoveryParameters.RebuildTail => AutoSpec.Instance,
-            { Kind: JsonKind.Object } when ClusterUnit.All.FirstOrDefault(unit => unit.Name == value.Find(Of)?.Text) is { } unit =>
-                ReadMultiple(definition, unit, value),
+            { Kind: JsonKind.Object } when UnitIn(value) is { } unit => ReadMultiple(definition, unit, value),
             { Kind: JsonKind.Object } when Units.Words(definition.Unit).Length == 0 && value.Find(Of) is not null =>
                 ReadRelative(definition, value),
             _ => ReadDirect(definition, value),
@@ -51,6 +50,9 @@ internal sealed class SpecReader(ErrorList errors, NumberReader numbers, string 
 
         return numbers.ByteRatesRead == byteRatesBefore ? spec : spec?.GivenInBytes(ConverterOf(definition, value, spec));
     }
+
+    /// <summary>Null unless the value is a multiple of a <see cref="ClusterUnit"/>.</summary>
+    public static ClusterUnit? UnitIn(LocatedValue value) => ClusterUnit.All.FirstOrDefault(unit => unit.Name == value.Find(Of)?.Text);
 
     /// <summary>Splits a choice into unparsed values and optional weights. Adds errors if it is malformed.</summary>
     public bool TrySplitChoice(LocatedValue value, string described, out IReadOnlyList<LocatedValue> items, out double[] weights)

@@ -137,7 +137,7 @@ internal sealed class ScenarioReader
 
     private ParameterSpec? ReadConstant(ParameterDefinition definition, LocatedValue value)
     {
-        if (value.Kind is JsonKind.Object or JsonKind.Array)
+        if (value.Kind is JsonKind.Object or JsonKind.Array && SpecReader.UnitIn(value) is null)
         {
             _errors.Add(
                 value, $"scenario files take fixed values only: expected {Units.Describe(definition.Unit)}, found {value.Describe()}");
