@@ -49,6 +49,32 @@ public sealed class FleetNodeTests
         "Under V2, a rolling upgrade takes … with bandwidth …, and … with bandwidth ….",
         FleetText.Headline(FleetRun.Of(FleetRun.Read(_rolling), "bandwidth=50MB/s,100MB/s")).Replace('\u00a0', ' '));
 
+    /// <summary>
+    /// After 8 min, the node has missed 8.64 GB. After 5 h, each volume has missed 9 GB: alone it would replay that sooner than it copies
+    /// its 5 GB, but not on this link.
+    /// </summary>
+    [Theory]
+    [InlineData("8min", 8.64e9)]
+    [InlineData("5h", 180e9)]
+    [Heavy]
+    public void An_auto_retention_sends_the_fewer_bytes_over_a_crowded_link(string outage, double sentBytes)
+    {
+        string[] settings = ["retention_bytes=auto", "rebuild_rate=5MB/s", "reservation_ttl=none", $"upgrade.outage={outage}"];
+
+        var study = FleetRun.Of(FleetRun.Read(_rolling, settings));
+
+        Assert.InRange(study.Years[0].Result[Measure.MeanWhole] / (sentBytes / (50e6 - 18e6)), 1, 1.05);
+    }
+
+    [Fact]
+    [Heavy]
+    public void An_auto_retention_needs_no_row_with_more_retention()
+    {
+        var fleet = FleetRun.Read(_rolling, "retention_bytes=auto", "protocols=['v2','v2_recommended']");
+
+        Assert.Equal(["v2", "v2_recommended"], FleetRun.Of(fleet).Years.Select(year => year.Version.Name));
+    }
+
     /// <summary>600 upgrades of 17 h take 425 days.</summary>
     [Fact]
     public void A_year_without_room_for_its_rolling_incidents_counts_them_and_is_marked()
