@@ -29,22 +29,6 @@ internal sealed record OpenChoices(
     /// <summary>V2 with only the choice to stream. Null if it streams already.</summary>
     internal Variant? WithStreaming { get; init; }
 
-    /// <summary>Null unless more replicas recover if V2 streams on a link of its own.</summary>
-    internal BeforeAndAfter? OfStream { get; init; }
-
-    /// <summary>V2 without this one choice and with it, if the primary fails.</summary>
-    internal required BeforeAndAfter OfEstablishing { get; init; }
-
-    internal required BeforeAndAfter OfBreakEven { get; init; }
-
-    /// <summary>Between the two sides of <see cref="OfBreakEven"/>: see <see cref="KeepingWal"/>.</summary>
-    internal required ExperimentResult WithWalKept { get; init; }
-
-    /// <summary>V2 streams, unless the config says otherwise. Then that is a fourth change.</summary>
-    internal string Changes => WithStreaming is null ? "three changes" : "four changes";
-
-    internal string Advice => Version.IsVariant ? $"Make {Changes} to {Version.Label}" : $"Build {Version.Label} with {Changes}";
-
     /// <summary>V2 with only the choices that it needs, as released files have it.</summary>
     internal Variant WithNeeded => Design.Of(Version).With(Needed).AsVariant("v2_with_choices", "V2 with these choices", Version);
 

@@ -79,7 +79,9 @@ internal sealed record Recommendation(ProtocolVersion Design, string Text)
         var slower = RowRules.IsWorse(result, tuned.Result, RowRules.Time) ? " Its slowest recoveries take longer." : "";
         var cost = worse is null ? slower : $" {worse.SayBeside(result, tuned.Result, deciding.NameOf(tuned))}{slower}";
         var numbers = SayTimeAndWal(result, tuned.Result, deciding.NameOf(tuned));
-        return new(design, $"To change the design: build {design.Label}, which is {reason}.{cost}{numbers}");
+        var isNextStep = today.Base == ProtocolVersion.V2 && findings.IsNextStep(design);
+        var step = isNextStep ? $"The step after {deciding.NameOf(tuned)}:" : "To change the design: build";
+        return new(design, $"{step} {design.Label}, which is {reason}.{cost}{numbers}");
     }
 
     /// <summary>Empty if the two read the same, or if one has no recovery to time.</summary>

@@ -19,10 +19,9 @@ internal sealed class TriedChoices(SweepFindings findings, VersionResult ofV2, L
     internal OpenChoices? Run()
     {
         var losses = findings.Safety.InPlaceLosses.FirstOrDefault(loss => loss.Version == _version);
-        var ofStream = TryOutStream();
         Change?[] needed =
         [
-            ofStream is not null || FixesCounterexample(RecommendedChanges.Stream, Promise.NotRecovered) ? RecommendedChanges.Stream : null,
+            StreamingHelps() || FixesCounterexample(RecommendedChanges.Stream, Promise.NotRecovered) ? RecommendedChanges.Stream : null,
             losses is not null ? RecommendedChanges.Beside : null,
             FixesCounterexample(RecommendedChanges.Establish, Promise.NoPrimary) ? RecommendedChanges.Establish : null,
         ];
@@ -41,10 +40,6 @@ internal sealed class TriedChoices(SweepFindings findings, VersionResult ofV2, L
             Losses = losses,
             RareRetries = RetryRareCases(findings, _version, _recommended, lab.Stop),
             WithStreaming = streaming,
-            OfStream = ofStream,
-            OfEstablishing = new(Run(findings.Failovers, _version), Run(findings.Failovers, _version, RecommendedChanges.Establish)),
-            WithWalKept = lab.ResultOf(OpenChoices.KeepingWal(_recommended), findings.First),
-            OfBreakEven = new(Run(findings.First, _version, RecommendedChanges.LiveCopy, RecommendedChanges.Establish), results.AsSwept),
         };
         return choices with { IsSound = choices.Search.KeepsAll && IsSoundBeyondSearch(choices) };
     }
@@ -74,24 +69,22 @@ internal sealed class TriedChoices(SweepFindings findings, VersionResult ofV2, L
         return retries;
     }
 
-    private ExperimentResult Run(ScenarioSet scenarios, ProtocolVersion version, params Change[] changes) =>
-        lab.ResultOf(Design.Of(version).With(changes), scenarios);
-
     private VersionResult SearchRecommended()
     {
         var check = findings.Safety.Check!;
         return check.ResultOf(_recommended) ?? lab.Get(new SequenceStudy(findings.Config, [_recommended], check.Plan.Modes[0])).Versions[0];
     }
 
-    private BeforeAndAfter? TryOutStream()
+    /// <summary>Whether more replicas recover if V2 streams on a link of its own.</summary>
+    private bool StreamingHelps()
     {
         if (findings.TotalsOf(_version).CountOf(OutcomeKind.NotRecovered) == 0)
         {
-            return null;
+            return false;
         }
 
-        var effect = new BeforeAndAfter(Run(findings.First, _version), Run(findings.First, _version, RecommendedChanges.Stream));
-        return effect.Before.IsWorseThan(effect.After, Measure.NotRecovered) ? effect : null;
+        var streaming = lab.ResultOf(Design.Of(_version).With(RecommendedChanges.Stream), findings.First);
+        return lab.ResultOf(_version, findings.First).IsWorseThan(streaming, Measure.NotRecovered);
     }
 
     /// <summary>Simulates V2's counterexample to a promise with one choice. False if V2 has no such counterexample.</summary>

@@ -63,9 +63,9 @@ public sealed class AnswerTests
     }
 
     [Theory]
-    [InlineData("sync_quorum", "300GiB", _v2, "build V2 recommended, which is safer than V2.")]
-    [InlineData("sync_quorum", "1MiB", _v2, "build V2 recommended, which is safer than V2")]
-    [InlineData("sync_quorum", "10GiB", _v2, "build V2 recommended, which is safer than V2.")]
+    [InlineData("sync_quorum", "300GiB", _v2, ": V2 recommended, which is safer than V2.")]
+    [InlineData("sync_quorum", "1MiB", _v2, ": V2 recommended, which is safer than V2")]
+    [InlineData("sync_quorum", "10GiB", _v2, ": V2 recommended, which is safer than V2.")]
     [InlineData("sync_quorum", "300GiB", "\"v1_5\", \"v2_recommended\"", "build V2 recommended, which is safer than V1.5.")]
     [InlineData("sync_quorum", "10GiB", "\"v1\", \"v2_recommended\"", "which is safer than V1, and clearly better here.")]
     [InlineData("best_effort", "300GiB", _v2, null)]
@@ -75,7 +75,7 @@ public sealed class AnswerTests
             $$""" "durability": "{{mode}}", "parameters": { "volume_bytes": "{{volume}}" }, {{_outages}}""", versions).Words;
 
         MessageAssert.Names(answer, advice ?? "Under best_effort, every version can lose acknowledged writes.");
-        Assert.Equal(advice is not null, answer.Contains("To change the design", StringComparison.Ordinal));
+        Assert.Equal(advice is not null, Regex.IsMatch(answer, "To change the design|The step after V2"));
         Assert.Equal(advice is not null, Regex.IsMatch(answer, "V2 recommended keeps [a-z ]+ if at most one disk dies"));
     }
 

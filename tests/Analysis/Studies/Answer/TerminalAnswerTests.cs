@@ -111,8 +111,8 @@ public sealed class TerminalAnswerTests
     }
 
     [Theory]
-    [InlineData("text", "To change the design: build V2 recommended")]
-    [InlineData("md", "\n- To change the design: build V2 recommended")]
+    [InlineData("text", "The step after V2 as advised: V2 recommended")]
+    [InlineData("md", "\n- The step after V2 as advised: V2 recommended")]
     public void Analyze_has_what_the_terminal_leaves_out(string format, string design)
     {
         using var sweep = new JudgedSweep("regions", "--count", "2000");

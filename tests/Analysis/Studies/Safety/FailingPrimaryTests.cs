@@ -55,12 +55,11 @@ public sealed class FailingPrimaryTests
     {
         var findings = new SimulatedFindings(Load("boundaries"), _scenarios).Findings.WithChoices();
         var rows = ChangeSection.Of(findings)!.Tables[0].Rows;
-        var established = findings.Choices!.OfEstablishing.After;
+        var established = findings.NextStep!.OfDeadDisks.After;
         var (readsS, writesS) = (established[Measure.ReadPause], established[Measure.WritePause]);
-        MessageAssert.Has($"→ {Measure.ReadPause.Text(readsS)}. The mean time without a primary grows by", rows[1].Cells[2].Text);
+        MessageAssert.Has($"→ {Measure.ReadPause.Text(readsS)}. The mean time without a primary rises", rows[^1].Cells[2].Text);
         Assert.InRange(readsS, 0, writesS);
-        MessageAssert.InOrder(rows[1].Cells[2].Text, "Reads wait longer if the primary fails soon after a replica", "median");
-        MessageAssert.Names(rows[2].Cells[1].Text, "untuned");
+        MessageAssert.InOrder(rows[^1].Cells[2].Text, "Reads wait longer if the primary fails soon after a replica", "median");
     }
 
     private static SweepConfig Load(string name, params ConfigChange[] changes) =>

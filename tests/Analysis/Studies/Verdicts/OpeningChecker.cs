@@ -181,10 +181,11 @@ internal sealed class OpeningChecker(JsonNode file, ReportTable table, Dictionar
     {
         foreach (var advice in Advice)
         {
-            yield return (Regex.IsMatch(advice, "^To (tune [^:]+|change the design): "), $"the advice has no label: {advice}");
+            var hasLabel = Regex.IsMatch(advice, "^(To tune [^:]+|To change the design|The step after [^:]+): ");
+            yield return (hasLabel, $"the advice has no label: {advice}");
 
             // A design that the sweep did not run has no rows.
-            var built = Named(Regex.Match(advice, "^To change the design: build (.+?), which").Groups[1].Value);
+            var built = Named(Regex.Match(advice, "^(?:To change the design: build|The step after [^:]+:) (.+?), which").Groups[1].Value);
             yield return (built is null or { Flaws: [], LacksLease: false, CanLoseVolume: false }, "an unsafe version is to be built");
             var rival = Named(Regex.Match(advice, @"safer than (.+?)(,|\.( |$))").Groups[1].Value);
             yield return (rival is null or { Flaws: not [] }, "the design is called safer than a version without a flaw");

@@ -1,0 +1,124 @@
+using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Measures;
+
+namespace WalSweep.Analysis.Studies;
+
+/// <summary>A change, its gain and its cost: in full, and in few words.</summary>
+internal sealed record ChangeRow(string[] OnPage, string[] OnSlide);
+
+/// <summary>Puts each change of V2 recommended into words. The two for dead disks come last.</summary>
+internal sealed class ChangeRows(SweepFindings findings, OpenChoices choices, NextStep step)
+{
+    /// <summary>The worst peak of WAL can rise while the mean falls, so the slide can have both.</summary>
+    private static readonly Measure[] _peaks = [Measure.PeakWal, Measure.MeanPeakWal];
+
+    private static readonly Measure[] _onPage =
+        [Measure.NotRecovered, Measure.CompletedRecovery, Measure.Sent, Measure.Blocked, Measure.WithoutWrites, Measure.MeanPeakWal];
+
+    /// <summary>The clear gains in time and in WAL, such as "mean recovery 6.5 → 5 min".</summary>
+    internal List<string> Gains => SayTimeAndWal(measure => step.OfAll.Before.IsWorseThan(step.OfAll.After, measure));
+
+    /// <summary>The same for every cost that shows in the rounded numbers.</summary>
+    internal List<string> Costs => SayTimeAndWal(measure => Rises(step.OfAll, measure));
+
+    internal List<ChangeRow> All() =>
+        step.OfStream is { } effect ? [BreakEven(), Stream(effect), Beside(), Establish()] : [BreakEven(), Beside(), Establish()];
+
+    private static bool Rises(BeforeAndAfter effect, Measure measure) =>
+        effect.After[measure] > effect.Before[measure] && effect.After.TextOf(measure) != effect.Before.TextOf(measure);
+
+    private static string FromTo(BeforeAndAfter effect, Measure measure) =>
+        Unbroken(NumberText.FromTo(effect.Before.TextOf(measure), effect.After.TextOf(measure)));
+
+    private static string Unbroken(string text) => text.Replace(' ', '\u00a0');
+
+    private static string Sentence(BeforeAndAfter effect, params IEnumerable<Measure> measures) =>
+        $"{DisplayText.Capital(effect.TextOf(measures))}.";
+
+    private List<string> SayTimeAndWal(Predicate<Measure> applies)
+    {
+        string Say(string name, Measure measure) => $"{Unbroken(name)} {FromTo(step.OfAll, measure)}";
+        List<string> said = applies(Measure.CompletedRecovery) ? [Say("mean recovery", Measure.CompletedRecovery)] : [];
+        if (Array.Find(_peaks, applies) is { } wal)
+        {
+            said.Add(Say(wal == Measure.PeakWal ? "worst peak WAL" : "mean peak WAL", wal));
+        }
+
+        return said;
+    }
+
+    /// <summary>Its numbers are those of all changes together, because its rule needs the others.</summary>
+    private ChangeRow BreakEven()
+    {
+        var (before, after) = step.OfAll;
+        var gains = Array.FindAll(_onPage, measure => before.IsWorseThan(after, measure));
+        var costs = Array.FindAll(_onPage, measure => after.IsWorseThan(before, measure));
+        return new(
+            OnPage:
+            [
+                "Keep the WAL that a replica misses, and copy only if that is faster",
+                gains.Length == 0 ? "No large gain in this sweep." : $"With all changes: {step.OfAll.TextOf(gains)}.",
+                $"Disk space for that WAL.{(costs.Length == 0 ? "" : $" {Sentence(step.OfAll, costs)}")}",
+            ],
+            OnSlide:
+            [
+                "Rebuild only if faster",
+                string.Join("; ", Gains.DefaultIfEmpty("no limits to tune")),
+                string.Join("; ", Costs.DefaultIfEmpty("room for missed WAL")),
+            ]);
+    }
+
+    private ChangeRow Stream(BeforeAndAfter effect)
+    {
+        var savesReplicas = effect.Before.IsWorseThan(effect.After, Measure.NotRecovered);
+        var gain = savesReplicas
+            ? Sentence(effect, Measure.NotRecovered)
+            : IfNeeded(RecommendedChanges.Stream, "Completes a rebuild that failed in our search.");
+        var briefly = savesReplicas
+            ? $"stranded {FromTo(effect, Measure.NotRecovered)}"
+            : Briefly(RecommendedChanges.Stream, "rebuilds finish");
+        return new(
+            OnPage: ["Stream new writes to the replica during a copy", gain, "Bandwidth for the stream."],
+            OnSlide: ["Stream during rebuilds", briefly, "bandwidth"]);
+    }
+
+    private ChangeRow Beside()
+    {
+        const string Choice = "Keep the replica's old data during a copy (we assumed that V2 overwrites it)";
+        var gain = IfNeeded(RecommendedChanges.Beside, "Prevents a loss of writes when the primary's disk dies during rebuilds.");
+        var briefly = Briefly(RecommendedChanges.Beside, "survives disk loss mid-rebuild");
+        return new(
+            OnPage: [Choice, gain, "Disk space for a second copy of the volume."],
+            OnSlide: ["Keep old data during rebuilds", briefly, "twice the space"]);
+    }
+
+    private ChangeRow Establish()
+    {
+        var (effect, pause) = (step.OfDeadDisks, Measure.ReadPause);
+        var when = findings.SafetyTest is null ? "in a failover" : $"if {SafetyTestConfig.Fault}";
+        var median = effect.After[pause] > effect.Before[pause]
+            ? $"Reads wait longer {when}: median {effect.Before.TextOf(pause)} → {effect.After.TextOf(pause)}."
+            : $"Reads wait for the replicas. The median wait is {effect.After.TextOf(pause)} {when}.";
+
+        // A few very long waits make most of the cost, so the slide has the mean, as the scorecard does.
+        var mean = Rises(effect, Measure.WithoutPrimary) ? FromTo(effect, Measure.WithoutPrimary) : null;
+        var inMean = mean is null ? "" : $" The mean time without a primary rises: {mean}.";
+        return new(
+            OnPage:
+            [
+                "Let a new primary serve only once replicas have recorded its takeover",
+                IfNeeded(RecommendedChanges.Establish, "If the new primary's disk dies at once, another node can still take over."),
+                double.IsNaN(effect.After[pause]) ? "Not measured." : median + inMean,
+            ],
+            OnSlide:
+            [
+                "Replicas confirm a new primary",
+                Briefly(RecommendedChanges.Establish, "survives disk loss mid-failover"),
+                mean is null ? "reads wait longer" : $"no primary, mean {mean}",
+            ]);
+    }
+
+    private string IfNeeded(Change choice, string gain) => choices.Needed.Contains(choice) ? gain : "None found in this sweep.";
+
+    private string Briefly(Change choice, string gain) => choices.Needed.Contains(choice) ? gain : "not found";
+}
