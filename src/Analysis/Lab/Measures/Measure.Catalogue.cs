@@ -179,6 +179,14 @@ internal sealed partial record Measure
     internal static readonly Measure LostWithoutDiskLoss =
         Share("lost_without_disk_loss", "lost with all disks intact", Lost.Value! & Simulated(trial => !trial.LosesDisk));
 
+    /// <summary>
+    /// The scenarios whose outages hit every replica, and those of them that lose writes. As a pair they stay out of
+    /// <see cref="Shares"/>, because <c>why</c> runs examples without their weather.
+    /// </summary>
+    internal static readonly (Measure Scenarios, Measure Lost) AllOut = (
+        Share("all_out", "all replicas drop out", HitsAllReplicas) with { IsOfFailovers = true },
+        Share("lost_with_all_out", "lost with all replicas out", Lost.Value! & HitsAllReplicas) with { IsOfFailovers = true });
+
     /// <summary>A trial that ran out of events might still have done the harm.</summary>
     internal static readonly Measure
         MayHideLoss = Share("may_hide_loss", "cut off before any loss", OutOfEvents.Value! & !Lost.Value!),
@@ -230,7 +238,7 @@ internal sealed partial record Measure
     internal static Measure[] OfReport { get; } =
     [
         .. OfSteps.Union(OfBrokenData).Union(Named), Stuck, Blocked, LongerStop, LeftWithoutPrimary, NeverResumes, Sent, WritePause,
-        ReadPause, RebuiltRecovery,
+        ReadPause, RebuiltRecovery, AllOut.Scenarios, AllOut.Lost,
     ];
 
     /// <summary>Every share that is declared above and that a single trial has or lacks. Each works in <c>why</c>.</summary>

@@ -30,7 +30,8 @@ internal static class TrialValues
     public static readonly TrialValue
         Mode = Simulated(trial => (int)trial.Durability),
         IsBestEffort = Mode.Is((int)Durability.BestEffort),
-        LosesPrimary = Simulated(trial => trial.LosesPrimary);
+        LosesPrimary = Simulated(trial => trial.LosesPrimary),
+        HitsAllReplicas = Simulated(trial => trial.HitsAllReplicas);
 
     /// <summary>Whether every replica is in sync at the end.</summary>
     public static readonly TrialValue Recovers = EndsAs(Ending.Completed);

@@ -34,6 +34,9 @@ internal sealed class FinishedTrial
 
     public bool LosesPrimary => Record.LosesPrimary;
 
+    /// <summary>Whether there are several replicas, and the outages hit all of them.</summary>
+    public bool HitsAllReplicas => Record.HitsAllReplicas;
+
     /// <summary>
     /// What replicas that fail one after the other add to the slowest recovery, until none recovers any more. Each is taken to be as slow.
     /// </summary>
@@ -114,6 +117,7 @@ internal readonly struct TrialRecord(in TrialState state, in WeatherSummary weat
     public readonly float StaggerS = weather.Correlated ? (float)(FirstFailureS(faults, node: 2) - FirstFailureS(faults, node: 1)) : 0;
     public readonly byte Replicas = (byte)state.ReplicaCount;
     public readonly bool LosesPrimary = weather.PrimaryLosses > 0;
+    public readonly bool HitsAllReplicas = weather.Correlated;
     public readonly Stranding? StrandedBy = state.Result.Ended == Ending.Completed ? null : FinishedTrial.StrandingOf(in state);
     public readonly int BrokenPromises = Promises.BrokenIn(in state);
     public readonly Durability Durability = state.Parameters.Durability;

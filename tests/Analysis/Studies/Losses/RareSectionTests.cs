@@ -91,9 +91,10 @@ public sealed class RareSectionTests : IDisposable
         Assert.Equal((RareFailure.TooFewCopies, false, exposed), (featured.Failure, featured.IsInTest, featured.Cases.Count));
 
         // The bars are of another, smaller sample, so each count names its own.
-        var slide = LossSection.Of(sweep.Findings.WithSafety())!.Slide!;
-        MessageAssert.Names(slide.Title, "of 16,384 failovers");
-        MessageAssert.Names(slide.Line, $"Without a failover, V2 had too few durable copies in {exposed} of 30,000 scenarios");
+        var section = LossSection.Of(sweep.Findings.WithSafety());
+        MessageAssert.Names(section.Heading, "of 16,384 failovers");
+        var remarks = string.Join(' ', section.Remarks);
+        MessageAssert.Names(remarks, $"Without a failover, V2 had too few durable copies in {exposed} of 30,000 scenarios");
 
         RareRetries Retry(ProtocolVersion variant) => TriedChoices.RetryRareCases(sweep.Findings, ProtocolVersion.V2, variant, default);
         var unchanged = Retry(ProtocolVersion.V2);

@@ -9,6 +9,7 @@ internal static class DeckStyles
     internal const double LinePx = 18;
 
     internal const string CatchesUp = "deck-blue", Rebuilds = "deck-sand", Harm = "deck-red", Good = Theme.Better, Blue = "deck-blue-text";
+    internal const string LightHarm = "deck-light-red";
     internal const string OnDark = "deck-on-dark", OnLight = "deck-on-light";
     internal const string Curve = "deck-curve", GoodCurve = "deck-good-curve", Dot = "deck-dot";
     internal const string Edge = "deck-edge", Mark = "deck-mark", MarkGround = "deck-mark-ground";
@@ -31,6 +32,7 @@ internal static class DeckStyles
         .ws .{{CatchesUp}}{fill:{{OutcomeColours.CaughtUp}}}
         .ws .{{Rebuilds}}{fill:{{OutcomeColours.Rebuilt}}}
         .ws .{{Harm}}{fill:{{OutcomeColours.Harm}}}
+        .ws .{{LightHarm}}{fill:{{Theme.OnGround(OutcomeColours.Harm, 45, isDark)}}}
         .ws .{{Blue}}{fill:{{Palette.BlueLine(isDark)}}}
         .ws .deck-red-text{fill:{{(isDark ? Palette.VermillionText(isDark) : OutcomeColours.Harm)}}}
         .ws .{{OnDark}}{fill:{{Palette.Black(isDark: true)}}}
