@@ -24,9 +24,7 @@ internal static class ChaseSection
         var chase = findings.Chase!;
         var bars = DrawnOf(chase).ConvertAll(one => BarOf(chase, one));
         var title = $"When writes outrun catch-up, {SayOutcomes(chase)}";
-        var line = $"Writes outrun it in {NumberText.RarePercent(chase.Share)} of {findings.Noun}s. {LineOf(findings, chase)}"
-            + SayStuck(findings, chase);
-        var slide = new DeckSlide(Id, title, new HarmBars(Measure.NotRecovered.Heading, bars), line);
+        var slide = new DeckSlide(Id, title, new HarmBars(Measure.NotRecovered.Heading, bars), LineOf(findings, chase));
         var commands = findings.Commands;
         return ReportSection.Of(Id, slide) with
         {
@@ -34,6 +32,8 @@ internal static class ChaseSection
             [
                 $"The first {NumberText.Counted(chase.Scenarios, "scenario")} whose write rate exceeds the catch-up rate.",
                 "Any version can stream new writes during a rebuild. The catch-up rate throttles only the replay.",
+                SayLink(findings, chase),
+                .. SayStuck(findings, chase),
             ],
             Commands = [commands.Of("Find where V1.5 never recovers", "why", commands.Lock, chase.Old.Version.Name, "not_recovered")],
         };
@@ -70,7 +70,7 @@ internal static class ChaseSection
             _ => $"{one.Version.Label}, own link",
         };
         var share = ShareOf(chase, one);
-        return new(label, share, share == 0 ? "always recovers" : TextOf(share));
+        return new(label, share, share == 0 ? $"none in {NumberText.Count(chase.Scenarios)}" : NumberText.Percent(share));
     }
 
     private static string SayOutcomes(Chase chase)
@@ -79,32 +79,41 @@ internal static class ChaseSection
         {
             0 => ifAllRecover,
             >= _nearlyAll => "never recovers",
-            var share => $"never recovers in {TextOf(share)}",
+            var share => $"never recovers in {NumberText.Percent(share)}",
         };
 
         return chase switch
         {
             { Old.Stranded: 0, Own.Stranded: 0, OnSharedLink: { Stranded: > 0 } shared } => $"only {Say(shared, "recovers")}",
-            { OnSharedLink.Stranded: > 0 } => $"{Say(chase.Old, "recovers")}; {Say(chase.Own, "recovers if its rebuild has its own link")}",
+            { Own.Stranded: 0, OnSharedLink: { Stranded: > 0 } shared } =>
+                $"{Say(chase.Old, "recovers")}; {chase.Own.Version.Label} recovers on its own link, "
+                + $"but fails in {NumberText.Percent(ShareOf(chase, shared))} on a shared one",
             _ => $"{Say(chase.Old, "recovers")}; {Say(chase.Own, "aborts and rebuilds")}",
         };
     }
 
     private static double ShareOf(Chase chase, ChasedVersion one) => (double)one.Stranded / chase.Scenarios;
 
-    private static string TextOf(double share) => share == 0 ? "none" : NumberText.Percent(share);
+    /// <summary>Streaming is a setting that any version can have, so the line says if only V1.5 lacks it.</summary>
+    private static string LineOf(SweepFindings findings, Chase chase)
+    {
+        var specs = findings.Config.Specs;
+        var isUnequal = specs.Streams(chase.Own.Version) && !specs.Streams(chase.Old.Version);
+        var streaming = isUnequal ? $"; all but {chase.Old.Version.Label} stream new writes during a rebuild" : "";
+        return $"This happens in {NumberText.RarePercent(chase.Share)} of {findings.Noun}s{streaming}.";
+    }
 
     /// <summary>A replica that never recovers can fill the WAL device, and so hold writes back for good.</summary>
-    private static string SayStuck(SweepFindings findings, Chase chase)
+    private static string[] SayStuck(SweepFindings findings, Chase chase)
     {
         var (older, own) = (chase.Old.Version, chase.Own.Version);
         var (ofOlder, ofOwn) = (findings.Deciding?.ShareOf(older, Measure.Stuck), findings.Deciding?.ShareOf(own, Measure.Stuck));
         return ofOlder > 0 && ofOwn == 0
-            ? $" {older.Label} leaves writes stuck in {NumberText.RarePercent(ofOlder.Value)} of all {findings.Noun}s."
-            : "";
+            ? [$"{older.Label} leaves writes stuck in {NumberText.RarePercent(ofOlder.Value)} of all {findings.Noun}s."]
+            : [];
     }
 
-    private static string LineOf(SweepFindings findings, Chase chase)
+    private static string SayLink(SweepFindings findings, Chase chase)
     {
         var own = chase.Own.Version;
         if (!findings.Config.Specs.Streams(own))

@@ -41,7 +41,7 @@ internal static class RegionSection
         {
             Display = SectionDisplay.AsLead,
             Hint = isCluster ? "" : $"Point at the map for its numbers.{click}",
-            Remarks = isCluster ? [findings.ClusterView.Map!.Description] : [.. Remarks(findings, map)],
+            Remarks = [.. isCluster ? [findings.ClusterView.Map!.Description] : Remarks(findings, map), .. Caveats(findings, map)],
             Commands = isCluster ? [] : [findings.Commands.Of("Map the stored rows over other axes", "plot", findings.Commands.Folder)],
         };
     }
@@ -98,33 +98,46 @@ internal static class RegionSection
         };
     }
 
+    /// <summary>It says how to read the picture. Of several caveats, it has the one that would mislead most.</summary>
     private static string LineOf(SweepFindings findings, RegionMap map)
     {
-        var cells = map.Panels.SelectMany(panel => panel.Cells.Each).ToList();
-        string?[] sentences =
-        [
-            SayCluster(map), SayMode(findings, map), OmitsLaterRebuilds(findings) ? "First recovery only." : null,
-            SayPatched(findings, map),
-            map.IsCoarse ? "Few scenarios: the cells are coarse." : null, map.IsRedMixed ? "Red: over one in five never recover." : null,
-            cells.Exists(cell => cell.Total == 0) ? $"Blank: {map.WhyBlank}." : null,
-        ];
-        var line = string.Join(' ', sentences.OfType<string>());
-        return line.Length > 0 ? line : "Colours show the commonest outcome.";
+        var outcome = OmitsLaterRebuilds(findings) ? "how the first recovery usually ends" : "the commonest outcome";
+        var reading = (map.Source, map.OwnLines.Count) switch
+        {
+            (not MapSource.Cluster, _) => $"colours show {outcome}",
+            (_, 0) => $"colours show {outcome} for one typical cluster",
+            (_, 1) => "only the white line is this config, and the rest is \"what if\"",
+            _ => "only the crossing of the white lines is this config, and the rest is \"what if\"",
+        };
+        var caveat = map switch
+        {
+            { IsRedMixed: true } => "; in red, over one in five never recover",
+            { IsCoarse: true } => "; with so few scenarios, the cells are coarse",
+            _ when HasBlanks(map) => $"; blank: {map.WhyBlank}",
+            _ => "",
+        };
+        return DisplayText.Capital($"{SayMode(findings, map)}{reading}{caveat}.");
     }
 
-    private static string? SayCluster(RegionMap map) => (map.Source, map.OwnLines.Count) switch
+    private static bool HasBlanks(RegionMap map) => map.Panels.SelectMany(panel => panel.Cells.Each).Any(cell => cell.Total == 0);
+
+    private static string SayMode(SweepFindings findings, RegionMap map) => map.Mode switch
     {
-        (not MapSource.Cluster, _) => null,
-        (_, 0) => "One typical cluster.",
-        (_, 1) => "Only the white line is this config; the rest is \"what if\".",
-        _ => "Only the crossing of the white lines is this config; the rest is \"what if\".",
+        { } mode => $"under {Spelling.Of(mode)}, ",
+        _ => findings.Config.Durability.Modes.Count > 1 ? "over all durability modes, " : "",
     };
 
-    private static string? SayMode(SweepFindings findings, RegionMap map) => map.Mode switch
+    private static IEnumerable<string> Caveats(SweepFindings findings, RegionMap map)
     {
-        { } mode => $"Under {Spelling.Of(mode)}.",
-        _ => findings.Config.Durability.Modes.Count > 1 ? "All durability modes together." : null,
-    };
+        string?[] sentences =
+        [
+            SayPatched(findings, map),
+            OmitsLaterRebuilds(findings) ? "The map shows only the first recovery. A rebuild can still follow it." : null,
+            map.IsCoarse ? "Few scenarios: the cells are coarse." : null,
+            HasBlanks(map) ? $"Blank: {map.WhyBlank}." : null,
+        ];
+        return sentences.OfType<string>();
+    }
 
     /// <summary>For a part of the sweep, its share there. Otherwise the numbers of its row in the answer's table.</summary>
     private static string? SayPatched(SweepFindings findings, RegionMap map)

@@ -63,7 +63,7 @@ public sealed class RegionEdgeTests
 
         Assert.Empty(findings.RegionMap!.Panels.SelectMany(panel => panel.Edges));
         MessageAssert.Names(string.Join(' ', TerminalMap.Lines(findings, 200, hasColour: false)), "coarse: raise --count");
-        MessageAssert.Names(RegionSection.Of(findings)!.Slide!.Line, "the cells are coarse");
+        MessageAssert.Names(string.Join(' ', RegionSection.Of(findings)!.Remarks), "the cells are coarse");
         Assert.False(Proposal.RegionMap!.IsCoarse);
     }
 

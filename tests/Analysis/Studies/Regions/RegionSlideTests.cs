@@ -70,9 +70,10 @@ public sealed class RegionSlideTests
     /// <summary>With the title's retention, a patched V1.5 catches up wherever the missed WAL fits, as V2 does.</summary>
     [Fact]
     [Heavy]
-    public void The_line_gives_the_patched_share_on_the_terms_of_the_title()
+    public void A_remark_gives_the_patched_share_on_the_terms_of_the_title()
     {
-        var line = RegionSection.Of(Proposal.WithRows())!.Slide!.Line;
+        var remarks = RegionSection.Of(Proposal.WithRows())!.Remarks;
+        var line = remarks.Single(remark => remark.Contains("patched", StringComparison.Ordinal));
         MessageAssert.Fits("A patched V1.5 (streaming, no WAL timer) catches up in about … % here. Overall, it …", line);
         Assert.InRange(int.Parse(Regex.Match(line, @"about (\d+)").Groups[1].Value, CultureInfo.InvariantCulture), 67, 72);
     }
@@ -121,7 +122,7 @@ public sealed class RegionSlideTests
             .Where(one => one.Durability == Durability.SyncQuorum).CountBy(one => one.RetentionBytes).ToDictionary();
         Assert.Equal((MapSource.Counts, Durability.SyncQuorum), (map.Source, map.Mode));
         Assert.All(map.Rows, row => Assert.All(row.Panels, panel => Assert.Equal(ofMode[row.Retention!.ToBytes], panel.Cells.All.Total)));
-        MessageAssert.Names(RegionSection.Of(findings)!.Slide!.Line, "Under sync_quorum.");
+        MessageAssert.Names(RegionSection.Of(findings)!.Slide!.Line, "Under sync_quorum, ");
     }
 
     [Fact]

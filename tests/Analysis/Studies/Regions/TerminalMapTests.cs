@@ -26,7 +26,7 @@ public sealed class TerminalMapTests
     {
         var findings = new SimulatedFindings(ConfigReader.Load(Golden.PathOf("configs/disks.json")), 500).Findings.WithMaps().WithRows();
         MessageAssert.Names(string.Join(' ', TerminalMap.Lines(findings, 200, hasColour: false)), "first recovery only");
-        MessageAssert.Names(RegionSection.Of(findings)!.Slide!.Line, "First recovery only.");
+        MessageAssert.Names(RegionSection.Of(findings)!.Slide!.Line, "the first recovery");
     }
 
     /// <summary>A character must show a region that covers at least two fifths of it on the slide.</summary>
