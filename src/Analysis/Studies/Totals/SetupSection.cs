@@ -4,20 +4,15 @@ using WalSweep.Analysis.Pages;
 
 namespace WalSweep.Analysis.Studies;
 
-/// <summary>The first slide: the question and its answer, the versions, and what was simulated.</summary>
+/// <summary>The last slide: the versions, and what was simulated.</summary>
 internal static class SetupSection
 {
     internal const string Id = "setup";
 
-    private const string _usualQuestion = "When a replica falls behind, does it catch up?";
-
-    /// <summary>A longer title of a config would crowd the slide.</summary>
-    private const int _longestQuestion = 80;
-
     private static readonly (ProtocolVersion Version, string Words)[] _generations =
     [
-        (ProtocolVersion.V1, "always rebuilds (full copy)"), (ProtocolVersion.V15, "replays WAL if kept"),
-        (ProtocolVersion.V2, "replays WAL within limits"),
+        (ProtocolVersion.V1, "always rebuilds (full copy)"), (ProtocolVersion.V15, "replays WAL if it is still there"),
+        (ProtocolVersion.V2, "explicit reservation or rebuild; lineage-first promotion"),
     ];
 
     internal static ReportSection Of(SweepFindings findings)
@@ -25,13 +20,9 @@ internal static class SetupSection
         var config = findings.Config;
         var specs = config.Specs.For(findings.MainVersion);
         string Range(ParameterDefinition parameter) => RangeOf(specs, parameter);
-        var shown = _generations.Where(one => findings.Versions.Exists(version => version.Origin == one.Version));
-        var limits = JudgedLimit.Of(findings);
-        string[][] verdicts = limits.Count == 0 ? [] : [["Verdict", string.Join("; ", JudgedLimit.ByVerdict(limits).Select(SayVerdict))]];
         List<string[]> rows =
         [
-            .. shown.Select(one => new[] { one.Version.Label, one.Words }),
-            .. verdicts,
+            .. VersionRows(findings),
             ["Outage", SayOutage(specs)],
             ["Failovers", SayFailovers(specs, isTested: findings.SafetyTest is { Obstacle: null })],
             ["Writes", $"{Range(VolumeParameters.WriteRate)}; replay {Range(VolumeParameters.CatchupRate)}"],
@@ -41,39 +32,26 @@ internal static class SetupSection
         ];
         var noun = findings.Scenarios == 1 ? findings.Noun : $"{findings.Noun}s";
         var compared = findings.Deciding?.Scenarios.Count ?? findings.Scenarios;
-        var sample = compared < findings.Scenarios ? $"; comparisons use {NumberText.Count(compared)}" : "";
-        var count = NumberText.SpokenCount(findings.Scenarios);
-        var line = $"{count} {noun}{sample}. Assumed ranges. Config {config.Name}, seed {config.Seed}.";
-        return ReportSection.Of(Id, new(Id, TitleOf(findings, limits), new WordTable([], rows), line)) with
+        var sample = compared < findings.Scenarios ? $"; comparisons use the first {NumberText.Count(compared)}" : "";
+        var title = $"We simulated {NumberText.SpokenCount(findings.Scenarios)} {noun}{sample}";
+        var line = $"These ranges are assumptions of the config {config.Name}, with seed {config.Seed}.";
+        return ReportSection.Of(Id, new(Id, title, new WordTable([], rows), line)) with
         {
             Remarks = ["Every version gets the same scenarios.", $"{ConfigLock.FileName} in the results folder has every parameter."],
         };
     }
 
-    /// <summary>A config's title can ask anything, so a slide with verdicts asks the question that they answer.</summary>
-    private static string TitleOf(SweepFindings findings, List<JudgedLimit> limits)
+    private static IEnumerable<string[]> VersionRows(SweepFindings findings)
     {
-        if (limits.Count == 0)
+        foreach (var (generation, words) in _generations.Where(one => findings.Versions.Exists(version => version.Origin == one.Version)))
         {
-            return findings.Config.Title is { Length: <= _longestQuestion } and [.., '?'] ? findings.Config.Title : _usualQuestion;
+            yield return [generation.Label, words];
+            if (generation == ProtocolVersion.V15 && findings.Patched is { } patched)
+            {
+                var streaming = findings.Config.Specs.Streams(patched) ? "streaming, " : "";
+                yield return [patched.Label, $"safe failover, {streaming}no WAL timer"];
+            }
         }
-
-        var conditions = limits.Where(limit => limit.IsWanted).Select(limit => limit.Condition).ToList();
-        var answer = conditions switch
-        {
-            [var only] => $"If it {only}",
-            [.. var others, var last] => $"If it {string.Join(", ", others)}, or {last}",
-            _ when limits.TrueForAll(limit => limit.Verdict == LimitVerdict.NotReached) => $"These {findings.Noun}s reach no limit",
-            _ when limits.TrueForAll(limit => limit.Effect.Unjudged is not null) => "This sweep cannot tell",
-            _ => "No limit is clearly worth it here",
-        };
-        return $"When should {findings.Limits!.Version.Label} rebuild a replica? {answer}";
-    }
-
-    private static string SayVerdict(List<JudgedLimit> alike)
-    {
-        var named = $"{DisplayText.Listed(alike.Select(limit => limit.Topic))} {(alike.Count == 1 ? "limit" : "limits")}";
-        return alike[0].IsWanted ? $"{alike[0].Word} the {named}" : $"{named}: {alike[0].Word}";
     }
 
     private static string SayOutage(SpaceSpecs specs)
@@ -110,8 +88,13 @@ internal static class SetupSection
     }
 
     /// <summary>Rates are in bytes, if all entries have one size.</summary>
-    private static string RangeOf(SpaceSpecs specs, ParameterDefinition parameter)
+    internal static string RangeOf(SpaceSpecs specs, ParameterDefinition parameter)
     {
+        if (specs[parameter] is AutoSpec)
+        {
+            return "auto";
+        }
+
         var entryBytes = MapPlan.EntryBytesOf(parameter, specs, []);
         string TextOf(double value) => parameter.Unit == UnitKind.Duration
             ? NumberText.Duration(value)

@@ -60,12 +60,6 @@ public sealed class LimitSlideTests
         Assert.Equal(
             $"V2's limits: set the retention to {advised}; keep the rule for a full device and the abort of slow replays",
             Plain(LimitSection.Of(findings).Heading));
-
-        var setup = SetupSection.Of(findings).Slide!;
-        Assert.Equal(
-            $"When should V2 rebuild a replica? If it missed over {advised} of WAL, fills the device, or replays too slowly",
-            Plain(setup.Title));
-        MessageAssert.Names(setup.Picture.Description, "set the WAL limit; keep the device and replay limits");
     }
 
     [Fact]
@@ -88,12 +82,11 @@ public sealed class LimitSlideTests
     }
 
     [Fact]
-    public void A_sweep_that_reaches_no_limit_says_so_on_both_slides()
+    public void A_sweep_that_reaches_no_limit_says_so()
     {
         var findings = FindingsOf("my-cluster", 300, ("weather.outage", "1s"), ("parameters.retention_bytes", "16GiB"));
         Assert.All(FileOf(findings).Values, row => Assert.Equal("not_reached", row["advice"]));
         Assert.Equal("These outages reach none of V2's limits", LimitSection.Of(findings).Slide!.Title);
-        Assert.Equal("When should V2 rebuild a replica? These outages reach no limit", SetupSection.Of(findings).Heading);
     }
 
     [Fact]
@@ -105,7 +98,6 @@ public sealed class LimitSlideTests
 
         var tied = FindingsOf("my-cluster", 300, ("parameters.wal_capacity_bytes", """{ "of": "retention_bytes", "times": 4 }"""));
         Assert.Equal("not_judged", FileOf(tied)["retention_bytes"]["advice"]);
-        Assert.EndsWith("This sweep cannot tell", SetupSection.Of(tied).Heading, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -6,7 +6,7 @@ internal sealed record WordTable(string[] Headings, List<string[]> Rows) : IPict
     private const double _gapPx = 14, _leastPaddingPx = 6, _mostPaddingPx = 30;
     private const int _mostLines = 4;
 
-    /// <summary>Without headings, the values start here, so that they stay near their names.</summary>
+    /// <summary>Without headings, the values start here or after the widest name, so that they stay near their names.</summary>
     private const double _nameShare = 0.16;
 
     /// <summary>The first column has longer and bolder words, so it is this many times as wide as another.</summary>
@@ -18,7 +18,8 @@ internal sealed record WordTable(string[] Headings, List<string[]> Rows) : IPict
     {
         var box = room.Box(Rows.Count * BarRows.PageRowPx);
         var otherPx = box.Width / (Rows[0].Length - 1 + _firstColumnFactor);
-        var firstPx = Headings.Length == 0 ? _nameShare * box.Width : _firstColumnFactor * otherPx;
+        var namesPx = Math.Max(_nameShare * box.Width, Rows.Max(row => DeckStyles.Strong.WidthPx(row[0])) + _gapPx + 1);
+        var firstPx = Headings.Length == 0 ? Math.Min(namesPx, _firstColumnFactor * otherPx) : _firstColumnFactor * otherPx;
         otherPx = (box.Width - firstPx) / (Rows[0].Length - 1);
         double LeftOf(int column) => box.X + (column == 0 ? 0 : firstPx + ((column - 1) * otherPx));
         TextBlock Wrap(string text, int column) => column == 0
