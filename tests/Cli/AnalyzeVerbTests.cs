@@ -28,7 +28,10 @@ public sealed class AnalyzeVerbTests
             table => table.Split('\n')[0][2..], table => table.TrimEnd('\n').Split('\n')[1..]);
 
         Assert.Equal(
-            ["deciding", "scorecard", "losses", "limits", "steps", "rare", "summary", "causes", "safety-test", "v2-chart-points"],
+            [
+                "deciding", "questions", "scorecard", "losses", "limits", "steps", "rare", "summary", "causes", "safety-test",
+                "v2-chart-points",
+            ],
             csv.Keys);
         var json = Expect(ExitCode.Done, "analyze", folder["out"], "--format", "json").Output.TrimEnd('\n').Split('\n')
             .Select(line => JsonDocument.Parse(line).RootElement).ToLookup(row => row.GetProperty("table").GetString()!);

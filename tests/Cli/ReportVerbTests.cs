@@ -12,10 +12,10 @@ public sealed class ReportVerbTests
     [
         "boundary-break-even.svg", "boundary-examples.svg", "boundary-retention.svg", "causes.csv", "cluster-map.svg",
         "deciding.csv", "index.html", "limits.csv", "limits.svg", "losses.csv", "losses.svg", "lost-writes.svg", "outcomes.svg",
-        "rare.csv", "recovery.svg", "regions.svg", "review.pdf", "right-choice.svg", "safety-test.csv", "safety-test.json",
-        "scorecard.csv",
+        "questions.csv", "questions.svg", "rare.csv", "recovery.svg", "regions.svg", "review.pdf", "right-choice.svg",
+        "safety-test.csv", "safety-test.json", "scorecard.csv",
         "slide-boundary-break-even.png", "slide-boundary-retention.png", "slide-build.png", "slide-limits.png", "slide-lost-writes.png",
-        "slide-outcomes.png", "slide-regions.png", "slide-setup.png", "steps.csv", "steps.json", "steps.svg", "summary.csv",
+        "slide-questions.png", "slide-regions.png", "slide-setup.png", "steps.csv", "steps.json", "steps.svg", "summary.csv",
         "v2-chart-points.csv", "v2-choices.json", "verdict.json",
     ];
 
@@ -125,7 +125,8 @@ public sealed class ReportVerbTests
 
         // One version needs no switch. Without outages there is no map, so the page suggests a sweep that has one.
         Assert.DoesNotContain("name=\"version\"", page, StringComparison.Ordinal);
-        Assert.Equal(["limits.svg", "lost-writes.svg"], Regex.Matches(page, "(?<=href=\")[^\"]+\\.svg").Select(link => link.Value));
+        var figures = Regex.Matches(page, "(?<=href=\")[^\"]+\\.svg").Select(link => link.Value);
+        Assert.Equal(["losses.svg", "limits.svg", "lost-writes.svg"], figures);
         Assert.Contains("walsweep run regions", page, StringComparison.Ordinal);
         Assert.Contains("nothing recovers here", page, StringComparison.Ordinal);
     }

@@ -99,7 +99,7 @@ public sealed class ReviewTests
     {
         const int MostWords = 70, SmallestTextPx = 36;
         var review = SlidesOf(report);
-        Assert.InRange(review.Count, 1, 9);
+        Assert.InRange(review.Count, 1, 10);
         foreach (var (labels, slide) in review.Select(DrawnLabel.Of).Zip(ReportSlides.DeckOf(report)))
         {
             var text = string.Join(' ', labels.Select(label => label.Text));

@@ -109,11 +109,9 @@ public sealed class StorySlideTests
             "Against V1.5, V2 cuts lost writes from 3.… % of failovers to none unless a disk dies. "
                 + "Mean downtime rises for reads (… s → … min), and falls for writes (… → … min)",
             section.Heading);
-        MessageAssert.Has(
-            "With … GiB of retention, V2 needs no rebuild in … (9… % after a restart). Tuned V1.5 reaches …, and stalls less: … against …",
-            section.Slide.Line);
+        Assert.Equal("Every version has the config's settings.", section.Slide.Line);
         var shared = table.Lines.Single(line => line.Label == "the same on a shared link").Cells;
-        var chase = ChaseSection.Of(findings)!.Slide!.Line;
+        var chase = string.Join(' ', ChaseSection.Of(findings)!.Remarks);
         MessageAssert.Has($"other replicas too: {shared[3].Text} of all under V2, against {shared[1].Text} under V1.5.", chase);
         MessageAssert.Has("V1.5 leaves writes stuck in … of all scenarios.", chase);
         Assert.Equal("Worst Worst Between Between Best", Ranks("Primary restarts: no rebuild"));
@@ -142,9 +140,9 @@ public sealed class StorySlideTests
     }
 
     [Fact]
-    public void The_last_slide_has_the_mean_peak_of_WAL_that_falls_beside_the_worst_that_rises()
+    public void The_next_step_has_the_mean_peak_of_WAL_that_falls_beside_the_worst_that_rises()
     {
-        var row = ((WordTable)ChangeSection.Of(_boundaries.Value)!.Slide!.Picture).Rows[^1];
+        var row = ((WordTable)ChangeSection.Of(_boundaries.Value)!.Slide!.Picture).Rows[0];
         MessageAssert.Fits("mean recovery … → … min; mean peak WAL 17 → … GiB", row[1]);
         MessageAssert.Fits("worst peak WAL 1… → … GiB", row[2]);
     }
@@ -156,9 +154,8 @@ public sealed class StorySlideTests
 
     [Fact]
     [Nightly]
-    public void The_scorecard_says_that_it_omits_best_effort_and_gives_advice_that_needs_hardware() => MessageAssert.Has(
-        "V2 with the advised setup, under sync_quorum: write stall … → …. The last five rows omit best effort, which can lose writes.",
-        OutcomeSection.Of(_failover.Value)!.Slide!.Line);
+    public void The_scorecard_says_that_it_omits_best_effort() =>
+        MessageAssert.Has("the last five rows omit best effort", OutcomeSection.Of(_failover.Value)!.Slide!.Line);
 
     /// <summary>A copy at 20 MiB/s never ends on a link that also carries 30 MiB/s of writes.</summary>
     [Fact]
@@ -172,8 +169,8 @@ public sealed class StorySlideTests
             }
             """).Report.Findings;
         MessageAssert.Has("but raises stranded replicas on a shared link from none to", OutcomeSection.Of(findings)!.Heading);
-        var row = ((WordTable)ChangeSection.Of(findings)!.Slide!.Picture).Rows[^1];
-        MessageAssert.Fits("Rebuild only if faster, not at … GiB|mean peak WAL …|…", string.Join('|', row));
+        var row = ((WordTable)ChangeSection.Of(findings)!.Slide!.Picture).Rows[0];
+        MessageAssert.Fits("Rebuild only if faster|mean peak WAL …|…", string.Join('|', row));
     }
 
     /// <summary>Here a few failovers wait very long for a second replica, so the median would hide most of the cost.</summary>
@@ -183,22 +180,20 @@ public sealed class StorySlideTests
     {
         var findings = _failover.Value;
         var noPrimary = new Scorecard(findings).Rows.Single(row => row.Measure == Measure.WithoutPrimary);
-        var extraS = noPrimary.Of(ProtocolVersion.V2Recommended).Value - noPrimary.Of(_v2).Value;
-        var cost = ((WordTable)ChangeSection.Of(findings)!.Slide!.Picture).Rows[1][2];
-        MessageAssert.Fits("no primary: mean … min longer…", cost);
-        Assert.Equal(extraS / 60, double.Parse(cost.Split(' ', '\u00a0')[3], CultureInfo.InvariantCulture), tolerance: 0.5);
+        var cost = ((WordTable)ChangeSection.Of(findings)!.Slide!.Picture).Rows[^1][2];
+        MessageAssert.Fits($"no primary, mean {noPrimary.TextOf(_v2)} → … min", cost);
     }
 
     [Fact]
-    public void The_slide_takes_five_of_many_versions_and_a_label_of_ones_own_gets_no_apostrophe()
+    public void The_questions_take_five_of_many_versions_and_a_label_of_ones_own_gets_no_apostrophe()
     {
         const string Versions = """
             ["v1", "v1_5", "v1_5_built", "v2_amended", { "name": "ours", "label": "Ours", "of": "v2", "parameters": { "max_rounds": 99 } }]
             """;
         var report = ReportOf("regions", 1000, new ConfigChange("--set", "protocols", Versions));
-        var section = OutcomeSection.Of(report.Findings)!;
+        var section = QuestionSection.Of(report.Findings)!;
         var (onSlide, onPage) = ((ScoreTable)section.Slide!.Picture, (ScoreTable)section.Picture!.File.Picture);
-        Assert.Equal((5, 7), (onSlide.Columns.Count, onPage.Columns.Count));
+        Assert.Equal((5, 6), (onSlide.Columns.Count, onPage.Columns.Count));
         Assert.Subset(onSlide.Columns.ToHashSet(), new HashSet<string> { "V1.5", "V1.5 patched", "Ours" });
         Assert.DoesNotMatch("Ours's|Build Ours with", PageWriter.Write(report.Page()).Replace("&#39;", "'", StringComparison.Ordinal));
     }
@@ -213,12 +208,13 @@ public sealed class StorySlideTests
         double Lost(ProtocolVersion version) => Share(version, trial => trial.Outcome.LostEntries > 0);
         var neverResume = NumberText.RarePercent(Share(Variant.V15WithLagLimit, trial => trial.HeldBackAtEnd == 1));
 
-        var slide = LossSection.Of(findings)!.Slide!;
+        var section = LossSection.Of(findings);
+        var slide = section.Slide!;
 
         Assert.Equal(
             [("V1.5", Lost(_v15)), ("V1.5 with a lag limit", Lost(Variant.V15WithLagLimit)), ("V1.5 patched", 0), ("V2", 0)],
             ((HarmBars)slide.Picture).Bars.Skip(1).Select(bar => (bar.Label, bar.Share)));
-        MessageAssert.Names(slide.Line, "2 April 2026", $"writes never resume in {neverResume}");
+        MessageAssert.Names(string.Join(' ', section.Remarks), "2 April 2026", $"writes never resume in {neverResume}");
         var ofV15 = NumberText.RarePercent(Lost(_v15));
         MessageAssert.Fits($"V1.5 loses writes in {ofV15} of 3,000 failovers soon after a replica drops out; …", slide.Title);
         Assert.EndsWith("V2 loses none, unless a disk dies", slide.Title, StringComparison.Ordinal);
@@ -226,7 +222,7 @@ public sealed class StorySlideTests
 
     [Fact]
     public void Lost_writes_under_best_effort_are_named_as_such() =>
-        MessageAssert.Names(LossSection.Of(_wan.Value.Report.Findings)!.Slide!.Line, "Under best effort");
+        MessageAssert.Names(LossSection.Of(_wan.Value.Report.Findings).Slide!.Line, "Under best effort");
 
     [Fact]
     public void Losses_that_the_bars_leave_out_get_their_share_in_the_line()
@@ -234,7 +230,7 @@ public sealed class StorySlideTests
         var trials = new SimulatedFindings(_failover.Value.Config, 4096).Trials;
         var ofBestEffort = trials.Where(trial => trial.Version == _v2 && trial.Mode == Durability.BestEffort);
         var lost = NumberText.Percent(ofBestEffort.Average(trial => trial.Outcome.LostEntries > 0 ? 1 : 0));
-        MessageAssert.Names(LossSection.Of(_failover.Value)!.Slide!.Line, $"Best effort is left out; there V2 loses writes in {lost}.");
+        MessageAssert.Names(LossSection.Of(_failover.Value).Slide!.Line, $"Best effort is left out; there V2 loses writes in {lost}.");
     }
 
     [Fact]
@@ -248,11 +244,11 @@ public sealed class StorySlideTests
     }
 
     [Fact]
-    public void The_choices_say_what_to_build_only_if_the_answer_recommends_it()
+    public void V2_recommended_is_the_next_step_only_if_the_answer_recommends_it()
     {
-        MessageAssert.Fits("Build V2 with three changes: two for dead disks, one for speed", ChangesOf(_rounds.Value.Report).Title);
+        MessageAssert.Fits("Next, V2 recommended cuts mean …", ChangesOf(_rounds.Value.Report).Title);
         var unsound = ChangesOf(_wan.Value.Report);
-        Assert.Equal("Four changes to V2, not advised here", unsound.Title);
+        Assert.Equal("V2 recommended is not advised here", unsound.Title);
         MessageAssert.Names(unsound.Line, "can still lose acknowledged writes");
         CheckBrevity(_wan.Value.Report);
         CheckBrevity(_nvme.Value.Report);
@@ -286,10 +282,10 @@ public sealed class StorySlideTests
             }
             """).EndingAt(2000);
         var slide = ChaseSection.Of(new SimulatedFindings(config, 2000).Findings.WithLimits())!.Slide!;
-        var ofV2 = strandedOnSharedLink > 0 ? "recovers if its rebuild has its own link" : "aborts and rebuilds";
+        var ofV2 = strandedOnSharedLink > 0 ? "recovers on its own link, but fails in 100\u00a0% on a shared one" : "aborts and rebuilds";
         Assert.Equal($"When writes outrun catch-up, V1.5 never recovers; V2 {ofV2}", slide.Title);
         var bars = ((HarmBars)slide.Picture).Bars.ToDictionary(bar => bar.Label, bar => bar.Share);
-        MessageAssert.Has("Writes outrun it in 28 % of outages.", slide.Line);
+        MessageAssert.Has("This happens in 28 % of outages; all but V1.5 stream new writes during a rebuild.", slide.Line);
         Assert.Equal(["V1.5", "V1.5 patched, own link", "V2, own link", "V2, shared link"], bars.Keys);
         Assert.Equal(strandedOnSharedLink, bars["V2, shared link"]);
     }
@@ -320,7 +316,7 @@ public sealed class StorySlideTests
             Assert.Equal(panel.Sampled.Count, panel.Cells.Inside.Total);
         }
 
-        MessageAssert.Names(RegionSection.Of(findings)!.Slide!.Line, "Under sync_quorum.");
+        MessageAssert.Names(RegionSection.Of(findings)!.Slide!.Line, "Under sync_quorum, ");
     }
 
     /// <summary>At 19.5 MiB/s, a replay of two minutes covers an outage of six. So the retention decides only up to that.</summary>

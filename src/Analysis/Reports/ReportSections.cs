@@ -11,15 +11,16 @@ internal static class ReportSections
     private static readonly Builder[] _all =
     [
         DecidingSection.Of,
-        SetupSection.Of,
         RegionSection.Of,
+        QuestionSection.Of,
         OutcomeSection.Of,
         LossSection.Of,
         LimitSection.Of,
         RetentionSection.Of,
-        ChaseSection.Of,
         BreakEvenSection.Of,
+        ChaseSection.Of,
         ChangeSection.Of,
+        SetupSection.Of,
         ExampleSection.Of,
         PromiseSection.Of,
         StepSection.Of,

@@ -170,6 +170,7 @@ public sealed class OwnProtocolTests
         Dictionary<string, string> FromCounts() => TemporaryFolder.HashesOf(reportFolder)
             .Where(file => Path.GetExtension(file.Key) is ".csv" or ".svg" && !ofTheTable.Contains(file.Key))
             .Where(file => file.Key is not ("cluster-map.svg" or "lost-writes.svg" or "regions.svg" or "scorecard.csv"))
+            .Where(file => Path.GetFileNameWithoutExtension(file.Key) != QuestionSection.Id)
             .ToDictionary();
         string Verdict() => JsonNode.Parse(File.ReadAllText($"{reportFolder}/verdict.json"))!["verdict"]!.ToJsonString();
         var (written, verdict) = (FromCounts(), Verdict());

@@ -1,5 +1,4 @@
 using WalSweep.Analysis.Checking;
-using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
 
@@ -43,10 +42,8 @@ internal static class AnswerTable
         string? IfBroken(Promise promise, string heading) =>
             findings.Versions.Exists(version => findings.Keeps(version, promise) is Kept.No or Kept.UnlessDiskDies) ? heading : null;
         Func<ProtocolVersion, ReportCell> Keeps(Promise promise) => version => PromiseCell(findings, version, promise);
-        Func<ProtocolVersion, ReportCell> Share(Measure failure, Func<ProtocolTotals, long> othersOf) => version =>
-            findings.IsCalm(version) ? new("–", "") : ShareWithout(failure, othersOf(findings.TotalsOf(version)), findings, version);
-        static long Recovered(ProtocolTotals totals) => totals.TrialCount - totals.CountOf(OutcomeKind.NotRecovered);
-        static long CaughtUp(ProtocolTotals totals) => totals.CountOf(OutcomeKind.CaughtUp);
+        Func<ProtocolVersion, ReportCell> Share(Measure failure) => version =>
+            findings.IsCalm(version) ? new("–", "") : ShareWithout(failure, findings, version);
 
         return new()
         {
@@ -56,25 +53,18 @@ internal static class AnswerTable
             { "stays_out", "Do discarded writes stay out?", Keeps(Promise.CameBack) },
             { "one_primary", IfBroken(Promise.TwoPrimaries, "Is there only one primary?"), Keeps(Promise.TwoPrimaries) },
             { "finds_primary", IfBroken(Promise.NoPrimary, "Does failover find a primary?"), Keeps(Promise.NoPrimary) },
-            { "recovered", "Does recovery complete?", Share(Measure.NotRecovered, Recovered) },
+            { "recovered", "Does recovery complete?", Share(Measure.NotRecovered) },
             { "otherwise", hasStranding ? "· main failure" : null, version => ReportCell.Of(MainFailure(findings.CutOff[version])) },
-            { Measure.CaughtUp.Name, "Catch-up in the first recovery?", Share(Measure.CaughtUp, CaughtUp) },
-            { "explicit", "Is the outcome explicit?", Share(Measure.NotExplicit, totals => totals.ExplicitCount) },
+            { Measure.CaughtUp.Name, "Catch-up in the first recovery?", Share(Measure.CaughtUp) },
+            { "explicit", "Is the outcome explicit?", Share(Measure.NotExplicit) },
         };
     }
 
-    /// <summary>If the sample has no such failure, it takes the whole sweep's share, and so hides none.</summary>
-    private static ReportCell ShareWithout(Measure failure, long sweptWithout, SweepFindings findings, ProtocolVersion version)
+    private static ReportCell ShareWithout(Measure failure, SweepFindings findings, ProtocolVersion version)
     {
-        var sampled = findings.Deciding?.ResultOf(version)?.TotalOf(failure);
-        if (sampled is { Count: > 0, Trials: var trials })
-        {
-            return TableCells.Share(trials - sampled.Value.Count, trials);
-        }
-
-        var swept = TableCells.Share(sweptWithout, findings.Scenarios);
-        var isBeyondSample = sampled is not null && sweptWithout < findings.Scenarios;
-        return isBeyondSample ? swept with { Text = $"{swept.Text} of the whole sweep" } : swept;
+        var (failed, scenarios, isBeyondSample) = ProposalShares.Of(findings, version, failure);
+        var cell = TableCells.Share(scenarios - failed, scenarios);
+        return isBeyondSample ? cell with { Text = $"{cell.Text} of the whole sweep" } : cell;
     }
 
     private static ReportCell PromiseCell(SweepFindings findings, ProtocolVersion version, Promise promise)

@@ -5,12 +5,10 @@ using WalSweep.Analysis.Pages;
 
 namespace WalSweep.Analysis.Studies;
 
-/// <summary>The slide of the <see cref="Scorecard"/>. Its title names V2's main gain over V1.5, and its main cost.</summary>
+/// <summary>The <see cref="Scorecard"/> on the page. Its title names V2's main gain over V1.5, and its main cost.</summary>
 internal static class OutcomeSection
 {
     internal const string Id = "outcomes";
-
-    private const int _mostColumns = 5;
 
     /// <summary>The rows from which a title picks, the most important first. Of two with one measure, the wider gap wins.</summary>
     private static readonly Measure[] _byImportance =
@@ -29,14 +27,12 @@ internal static class OutcomeSection
 
         var (card, all, main) = (new Scorecard(findings), findings.Compared, findings.MainVersion);
         var rival = all.Where(version => !version.Equals(main)).OrderBy(version => version != ProtocolVersion.V15).FirstOrDefault();
-        ProtocolVersion?[] first = [main, rival, findings.ToBuild, findings.Patched, findings.Choices?.Recommended];
-        var onSlide = all.Intersect(first.OfType<ProtocolVersion>().Union(all).Intersect(all).Take(_mostColumns)).ToList();
-        var slide = new DeckSlide(Id, TitleOf(findings, card, rival), card.PictureOf(onSlide), LineOf(findings));
-        return ReportSection.Of(Id, slide with { Picture = card.PictureOf(all) }) with
+        var slide = new DeckSlide(Id, TitleOf(findings, card, rival), card.PictureOf(all), LineOf(findings));
+        return ReportSection.Of(Id, slide) with
         {
-            Slide = slide,
+            IsOfPageOnly = true,
             Remarks = [.. Remarks(findings)],
-            Tables = [FileOf(card, all)],
+            Tables = [Scorecard.FileOf("scorecard", "The scorecard", card.Rows, all)],
             Commands = [findings.Commands.Of("Print the totals and their causes", "analyze", findings.Commands.Folder)],
         };
     }
@@ -109,60 +105,9 @@ internal static class OutcomeSection
 
     private static string LineOf(SweepFindings findings)
     {
-        string?[] sentences =
-        [
-            findings.Patched is { } patched ? SayPatches(findings.Config.Specs.Streams(patched)) : null,
-            findings.Deciding is { } deciding ? SayHardware(deciding) ?? SayTuning(findings, deciding) : null,
-            VersionMeasure.LeavesOutBestEffort(findings) ? "The last five rows omit best effort, which can lose writes." : null,
-            findings.Deciding?.BeyondSample.Count > 0 ? "†\u00a0Too rare for the sample." : null,
-        ];
-        var line = string.Join(' ', sentences.OfType<string>());
-        return line.Length > 0 ? line : "A replica catches up by replaying WAL. A rebuild copies the volume.";
-    }
-
-    private static string SayPatches(bool streams) => $"Patched: safe failover, {(streams ? "streaming, " : "")}retention always kept.";
-
-    /// <summary>The main gain and cost of advice that needs hardware. Null for any other advice.</summary>
-    private static string? SayHardware(DecidingFindings deciding)
-    {
-        if (deciding.Advice is not { Kind: RowRole.Hardware } advice)
-        {
-            return null;
-        }
-
-        var today = deciding.ResultOf(advice.Version)!;
-        string Change(Measure measure) => $"{measure.Heading} {today.TextOf(measure)}\u00a0→\u00a0{advice.Result.TextOf(measure)}";
-        var gain = RowRules.MainGain(advice.Result, today);
-        var cost = deciding.WorseIn(advice).FirstOrDefault();
-        var setup = advice.Changes.Exists(change => change is DurabilityChange) ? "setup, under sync_quorum" : "hardware";
-        return $"{advice.Version.Label} with the advised {setup}: {Change(gain)}{(cost is null ? "" : $", but {Change(cost)}")}.";
-    }
-
-    /// <summary>The picture has the config's settings, so this gives the main version and V1.5 with better ones, if any.</summary>
-    private static string? SayTuning(SweepFindings findings, DecidingFindings deciding)
-    {
-        var tuned = deciding.Tuned(findings.MainVersion);
-        if (tuned.Changes.Count == 0)
-        {
-            return null;
-        }
-
-        var retention = DecidingFindings.RetentionIn(tuned);
-        var subject = retention is null ? deciding.NameOf(tuned) : $"With {retention} of retention, {tuned.Version.Label}";
-        var restarts = findings.Scores.TunedAfterRestart;
-        var afterRestart = double.IsNaN(restarts[Measure.NoRebuild]) ? "" : $" ({restarts.TextOf(Measure.NoRebuild)} after a restart)";
-        var ofMain = $"{subject} needs no rebuild in {tuned.Result.TextOf(Measure.NoRebuild)}{afterRestart}.";
-        var hasOlder = findings.MainVersion != ProtocolVersion.V15 && deciding.ResultOf(ProtocolVersion.V15) is not null;
-        if (!hasOlder || deciding.Tuned(ProtocolVersion.V15) is not { Changes: [_, ..] } older)
-        {
-            return ofMain;
-        }
-
-        var stall = Measure.WriteStall;
-        var stallsLess = RowRules.IsWorse(tuned.Result, than: older.Result, stall)
-            ? $", and stalls less: {older.Result.TextOf(stall)} against {tuned.Result.TextOf(stall)}"
-            : "";
-        return $"{ofMain} Tuned V1.5 reaches {older.Result.TextOf(Measure.NoRebuild)}{stallsLess}.";
+        var bestEffort = VersionMeasure.LeavesOutBestEffort(findings) ? "; the last five rows omit best effort" : "";
+        var dagger = findings.Deciding?.BeyondSample.Count > 0 ? "; †\u00a0is too rare for the sample" : "";
+        return $"Every version has the config's settings{bestEffort}{dagger}.";
     }
 
     private static IEnumerable<string> Remarks(SweepFindings findings)
@@ -178,8 +123,10 @@ internal static class OutcomeSection
         yield return $"The control plane is down for {NumberText.Duration(scores.ControlOutageS)}, with no other fault. "
             + "A primary that obeys its lease stops serving when nobody renews it.";
         yield return $"The primary's restart is a crash of {NumberText.Duration(scores.RestartS)}, with no other fault.";
-        if (findings.Patched is not null)
+        if (findings.Patched is { } patched)
         {
+            var streaming = findings.Config.Specs.Streams(patched) ? "streaming, " : "";
+            yield return $"Patched: safe failover, {streaming}retention always kept.";
             yield return "Under V1.5, a new primary has not kept the retention for the old one. Under V1.5 patched, it has.";
         }
 
@@ -190,19 +137,5 @@ internal static class OutcomeSection
         var forGood = stuck.Any() ? $" A volume stays without a primary for good in {DisplayText.Listed(stuck)}." : "";
         yield return $"Failovers are under {VersionMeasure.ModesText(findings)}. Their means leave out endless trials.{forGood}";
         yield return "\"Not found\" means that neither these failovers nor the search of \"Is it safe?\" lost an acknowledged write.";
-    }
-
-    private static ReportTable FileOf(Scorecard card, List<ProtocolVersion> versions)
-    {
-        var columns = new TableColumns<ProtocolVersion>();
-        columns.Add(new ReportColumn("protocol", "version", IsNumber: false), TableCells.Version);
-        foreach (var row in card.Rows)
-        {
-            double ValueOf(ProtocolVersion version) => row.Measure?.Shown(row.Of(version).Value) ?? 1 - row.Of(version).Value;
-            var heading = row.Group.Length > 0 ? $"{row.Group}: {row.Label}" : row.Label;
-            columns.Add(row.Name, heading, version => TableCells.Number(ValueOf(version), row.TextOf(version)));
-        }
-
-        return columns.Of("scorecard", "The scorecard", versions, version => version.Name) with { IsFileOnly = true, IsTurned = true };
     }
 }

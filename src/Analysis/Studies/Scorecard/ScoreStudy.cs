@@ -33,20 +33,7 @@ internal sealed record ScoreStudy(SweepFindings Findings) : IStudy<Scores>
         }
 
         var scores = lab.Map(versions, ScoresOf);
-        return new(versions.Zip(scores).ToDictionary(), controlOutageS, restartS) { TunedAfterRestart = RunTuned(restarts, lab) };
-    }
-
-    private ExperimentResult RunTuned(ScenarioSet restarts, Lab lab)
-    {
-        var main = Findings.MainVersion;
-        var changes = Findings.Deciding?.Tuned(main).Changes;
-        if (changes is not [_, ..] || !ChangeList.Allows(restarts.Config, main, changes))
-        {
-            return ExperimentResult.Empty;
-        }
-
-        var tuned = ChangeList.With(restarts.Config, main, changes);
-        return RunIfValid(tuned.Protocols[0], restarts with { Config = tuned }, Measure.NoRebuild, lab);
+        return new(versions.Zip(scores).ToDictionary(), controlOutageS, restartS);
     }
 
     /// <summary>The sample's clusters, with no fault but a crash of the primary.</summary>

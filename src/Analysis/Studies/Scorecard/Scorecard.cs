@@ -3,6 +3,7 @@ using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Measures;
+using WalSweep.Analysis.Pages;
 using WalSweep.Sweep.Sampling;
 
 namespace WalSweep.Analysis.Studies;
@@ -109,6 +110,21 @@ internal sealed class Scorecard(SweepFindings findings)
         }
 
         return new(versions.ConvertAll(version => version.Label), lines) { LegendNote = "(or nearly)" };
+    }
+
+    /// <summary>A file with a line for each version, and a column for each row.</summary>
+    internal static ReportTable FileOf(string name, string caption, List<ScoreRow> rows, List<ProtocolVersion> versions)
+    {
+        var columns = new TableColumns<ProtocolVersion>();
+        columns.Add(new ReportColumn("protocol", "version", IsNumber: false), TableCells.Version);
+        foreach (var row in rows)
+        {
+            double ValueOf(ProtocolVersion version) => row.Measure?.Shown(row.Of(version).Value) ?? 1 - row.Of(version).Value;
+            var heading = row.Group.Length > 0 ? $"{row.Group.TrimEnd('?')}: {row.Label}" : row.Label;
+            columns.Add(row.Name, heading, version => TableCells.Number(ValueOf(version), row.TextOf(version)));
+        }
+
+        return columns.Of(name, caption, versions, version => version.Name) with { IsFileOnly = true, IsTurned = true };
     }
 
     private IEnumerable<ScoreRow> ListRows()

@@ -17,8 +17,4 @@ internal sealed record VersionScores(
 /// <param name="ByVersion">One for each column.</param>
 /// <param name="ControlOutageS">How long the control plane is down.</param>
 /// <param name="RestartS">How long the primary that restarts is away.</param>
-internal sealed record Scores(Dictionary<ProtocolVersion, VersionScores> ByVersion, double ControlOutageS, double RestartS)
-{
-    /// <summary>The main version's restarts with its best settings. Empty if those are the config's.</summary>
-    internal required ExperimentResult TunedAfterRestart { get; init; }
-}
+internal sealed record Scores(Dictionary<ProtocolVersion, VersionScores> ByVersion, double ControlOutageS, double RestartS);

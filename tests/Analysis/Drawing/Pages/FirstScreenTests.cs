@@ -66,7 +66,7 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
         var safety = remarks.Single(remark => remark.StartsWith("If the primary fails", StringComparison.Ordinal));
         MessageAssert.Names(ReviewTests.Packed(printed), [.. sentences.Append(safety).Select(ReviewTests.Packed)]);
         MessageAssert.InOrder(await page.InnerTextAsync(".opening"), "What decides this?", advice[1], advice[0]);
-        MessageAssert.Names(advice[0], "To change the design: build V2 recommended");
+        MessageAssert.Names(advice[0], "The step after V2 as advised: V2 recommended");
 
         // Each version has the same numbers in both.
         var rows = await page.Locator($"#{DecidingSection.Id} tbody tr").AllInnerTextsAsync();
@@ -99,12 +99,12 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
         await CheckUnfoldedAsync(opened);
     }
 
-    /// <summary>The headline, the map, the table, the advice and the first slide each take the whole width, with room between.</summary>
+    /// <summary>The headline, the map, the table, the advice and a slide each take the whole width, with room between.</summary>
     private static async Task CheckOpeningAsync(OpenPage opened)
     {
         var above = (await opened.Page.Locator("h1").BoundingBoxAsync())!;
         var widthPx = above.Width;
-        string[] parts = [$"#{RegionSection.Id}", $"#{DecidingSection.Id}", ".recommendation >> nth=0", $"#{SetupSection.Id}"];
+        string[] parts = [$"#{RegionSection.Id}", $"#{DecidingSection.Id}", ".recommendation >> nth=0", $"#{QuestionSection.Id}"];
         foreach (var part in parts)
         {
             var box = (await opened.Page.Locator(part).BoundingBoxAsync())!;
@@ -120,16 +120,17 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
         var page = opened.Page;
         await page.ClickAsync("header summary");
         var links = await page.Locator("header a:visible").EvaluateAllAsync<string[]>("all => all.map(one => one.getAttribute('href'))");
-        Assert.Equal(["review.pdf", "slide-setup.png", "slide-regions.png", "slide-outcomes.png"], links[..4]);
+        Assert.Equal(("review.pdf", "slide-setup.png"), (links[0], links[^1]));
         Assert.Equal(Directory.GetFiles(report, "slide-*.png").Select(Path.GetFileName).ToHashSet(), [.. links[1..]]);
         await page.ClickAsync("header summary");
 
         var slides = ReviewTests.PagesOf(await File.ReadAllBytesAsync(Path.Combine(report, "review.pdf")));
-        var titles = await page.Locator("section.slide>h2:visible").AllInnerTextsAsync();
+        var titles = await page.Locator($"section.slide:not(#{OutcomeSection.Id})>h2:visible").AllInnerTextsAsync();
         Assert.Equal(slides.Count, titles.Count);
 
-        // The page starts with the map, which is the second slide.
-        titles = [titles[1], titles[0], .. titles.Skip(2)];
+        // The page starts with the map, wherever the deck has it.
+        var beforeMap = Array.IndexOf(links, "slide-regions.png") - 1;
+        titles = [.. titles.Skip(1).Take(beforeMap), titles[0], .. titles.Skip(1 + beforeMap)];
         Assert.All(slides.Zip(titles), pair => Assert.StartsWith(ReviewTests.Packed(pair.Second), pair.First, StringComparison.Ordinal));
     }
 

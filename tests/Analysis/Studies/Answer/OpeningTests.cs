@@ -188,8 +188,9 @@ public sealed partial class OpeningTests
         var sections = ReportSections.Build(Findings(["v2"], [_caughtUp]).WithAllStudies());
         Assert.Equal(
             [
-                "deciding", "setup", "regions", "outcomes", "v2-boundaries", "boundary-retention", "build", "promises", "cluster",
-                "right-choice", "rare", "recovery-times", "summary", "causes", "safety-test", "v2-chart-points", "reproduce",
+                "deciding", "regions", "questions", "outcomes", "losses", "v2-boundaries", "boundary-retention", "build", "setup",
+                "promises", "cluster", "right-choice", "rare", "recovery-times", "summary", "causes", "safety-test", "v2-chart-points",
+                "reproduce",
             ],
             sections.Select(section => section.Id));
     }

@@ -19,7 +19,7 @@ public sealed class EqualTermsTests
 
         Assert.Equal(RowOf(with), RowOf(without));
         Assert.Empty(with.Faults());
-        MessageAssert.InOrder(without.Words, "To tune V2: set retention_bytes=", "To change the design: build V2 recommended");
+        MessageAssert.InOrder(without.Words, "To tune V2: set retention_bytes=", "The step after V2 as advised: V2 recommended");
     }
 
     [Fact]
@@ -55,8 +55,8 @@ public sealed class EqualTermsTests
     {
         using var sweep = new JudgedSweep("boundaries", "--count", "1500", "--set", "rebuild_tail=held");
         var findings = sweep.Findings.WithAllStudies();
-        MessageAssert.Has("Patched: safe failover, retention always kept.", OutcomeSection.Of(findings)!.Slide!.Line);
-        MessageAssert.Has("A patched V1.5 (no WAL timer) catches up", RegionSection.Of(findings)!.Slide!.Line);
+        MessageAssert.Has("Patched: safe failover, retention always kept.", string.Join(' ', OutcomeSection.Of(findings)!.Remarks));
+        MessageAssert.Has("A patched V1.5 (no WAL timer) catches up", string.Join(' ', RegionSection.Of(findings)!.Remarks));
         MessageAssert.Has("The same advice helps V1.5 patched too: \"never recovers\" falls from … to none.", sweep.Text);
     }
 

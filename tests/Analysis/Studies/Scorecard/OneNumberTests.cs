@@ -45,20 +45,28 @@ public sealed class OneNumberTests : IDisposable
             AssertIn([terminal, page], shares + Measure.WriteStall.Format(row.Number("no_writes_over_a_minute")));
         }
 
-        // The scorecard has the same shares.
+        // The questions and the scorecard have the same shares.
         var stranded = NumberText.RarePercent(Stranded("v1_5"));
-        AssertIn([slides[2]], stranded);
-        Assert.All(versions, version => AssertIn([slides[2]], NumberText.Percent(Of("deciding", version).Number("no_rebuild"))));
+        var questions = slides.Single(slide => slide.Contains(Packed("committed lineage"), StringComparison.Ordinal));
+        AssertIn([questions], stranded);
+        Assert.All(versions, version =>
+            Assert.Equal(Of("deciding", version).Number("no_rebuild"), Of("scorecard", version).Number("no_rebuild"), tolerance: 1e-12));
+        foreach (var version in versions[..2])
+        {
+            Assert.Equal(Step(version, "caught_up"), Of("questions", version).Number("caught_up"), tolerance: 1e-12);
+            Assert.Equal(Step(version, "rebuilt_by_accident"), Of("questions", version).Number("rebuilt_by_accident"));
+        }
 
         // The safety test.
         var lost = Of("safety-test", "v1_5").Number("loss_share");
         Assert.Equal(lost, Step("v1_5", "test_losses"));
         Assert.Equal(lost, Of("scorecard", "v1_5").Number("lost_writes"));
         Assert.Equal(Step("v2", "test_unavailable_s_mean"), Of("scorecard", "v2").Number("unavailable_s_mean"));
-        AssertIn([slides[2], slides[3]], Measure.Lost.Format(lost));
+        Assert.Equal(lost, Of("losses", "v1_5").Number("lost_writes"));
+        AssertIn([questions, slides[slides.IndexOf(questions) + 1]], Measure.Lost.Format(lost));
         AssertIn([page], $"lost if the primary fails too{Measure.Lost.Text(lost)}");
 
-        // The first scenarios: the table of changes repeats the steps.
+        // The first scenarios: the table of changes ends where the steps do.
         AssertIn([page], $"The first {first} scenarios. We assume");
         AssertIn([page], $"→ {Measure.CompletedRecovery.Text(Step("v2_recommended", "recovered_s_mean"))}");
     }
