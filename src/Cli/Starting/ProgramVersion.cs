@@ -8,7 +8,7 @@ namespace WalSweep.Cli;
 internal sealed class ProgramVersion(Streams streams) : SynchronousCommandLineAction
 {
     /// <summary>The last row of the releases in docs/releases.md.</summary>
-    internal const int LastRelease = 15;
+    internal const int LastRelease = 16;
 
     public override bool ClearsParseErrors => true;
 

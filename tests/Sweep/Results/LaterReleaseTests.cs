@@ -4,7 +4,7 @@ using WalSweep.Tests.Sweep.Running;
 
 namespace WalSweep.Tests.Sweep.Results;
 
-/// <summary>Folders of Releases 3 to 15 open, resume, extend and merge (tests/Sweep/Results/Released).</summary>
+/// <summary>Folders of Releases 3 to 16 open, resume, extend and merge (tests/Sweep/Results/Released).</summary>
 public sealed class LaterReleaseTests
 {
     /// <summary>The counts that the releases reported.</summary>
@@ -22,8 +22,8 @@ public sealed class LaterReleaseTests
         ("boundaries", "v2,100,73,27,0,0,100,4,0,0,0,0,100,2.296875,2128,", [14]),
         ("deadlines", "v2,100,57,43,0,0,100,8,0,0,0,0,100,29.375,1896,", [14]),
         ("deadlines", "v2_shared,100,57,43,0,0,100,8,0,0,0,0,100,29.375,1960,", [14]),
-        ("boundaries", "v2,100,68,32,0,0,100,3,0,0,0,0,100,3.015625,5344,", [15]),
-        ("boundaries", "v2_recommended,100,83,17,0,0,100,0,0,0,0,0,100,2.359375,2928,", [15]),
+        ("boundaries", "v2,100,68,32,0,0,100,3,0,0,0,0,100,3.015625,5344,", [15, 16]),
+        ("boundaries", "v2_recommended,100,83,17,0,0,100,0,0,0,0,0,100,2.359375,2928,", [15, 16]),
         ("stall", "v2,100,100,0,0,0,100,0,0,0,0,0,100,1.683400000000006,", [15]),
     ];
 
@@ -32,7 +32,7 @@ public sealed class LaterReleaseTests
         { 3, "overnight" }, { 3, "disks" }, { 3, "failover" }, { 4, "overnight" }, { 4, "disks" }, { 4, "failover" },
         { 5, "overnight" }, { 5, "disks" }, { 5, "failover" }, { 6, "overnight" }, { 6, "failover" }, { 7, "boundaries" },
         { 8, "boundaries" }, { 9, "boundaries" }, { 10, "boundaries" }, { 11, "boundaries" }, { 12, "boundaries" },
-        { 13, "boundaries" }, { 14, "boundaries" }, { 14, "deadlines" }, { 15, "boundaries" }, { 15, "stall" },
+        { 13, "boundaries" }, { 14, "boundaries" }, { 14, "deadlines" }, { 15, "boundaries" }, { 15, "stall" }, { 16, "boundaries" },
     };
 
     [Fact]
@@ -95,6 +95,7 @@ public sealed class LaterReleaseTests
     [InlineData(13, "boundaries")]
     [InlineData(14, "boundaries")]
     [InlineData(15, "boundaries")]
+    [InlineData(16, "boundaries")]
     [NightlyData(3, "overnight")]
     [NightlyData(3, "disks")]
     [NightlyData(4, "overnight")]
@@ -154,6 +155,7 @@ public sealed class LaterReleaseTests
     [InlineData(13, "boundaries", "v2_recommended")]
     [InlineData(14, "boundaries", "v2_recommended")]
     [InlineData(15, "boundaries", "v2_recommended")]
+    [InlineData(16, "boundaries", "v2_recommended")]
     public void A_variant_in_a_released_folder_replays_to_its_stored_row(int release, string name, string variant)
     {
         using var folder = CopyOf(release, name);

@@ -105,6 +105,15 @@ public sealed class StoredFolderTests
         Assert.Equal((100, 131), (counts.TotalsOf(2).TrialCount, counts.TotalsOf(2).LostEntries));
     }
 
+    [Fact]
+    public void The_panels_of_Release_16_are_still_read()
+    {
+        string root = StoredFolder.PathOf("release-16/boundaries");
+        var counts = StoredFolder.CountsOf(root);
+        Assert.NotNull(counts.Find<PanelMaps>());
+        Assert.Equal(ReceiptFile.Read(new ResultsLayout(root), 0, withTally: true)!.Tally, counts.Save());
+    }
+
     /// <summary>Unless the model has changed: then see <see cref="RefusedRunTests"/>.</summary>
     [Theory]
     [Heavy]
