@@ -27,15 +27,15 @@ public sealed class PngPicturesTests : IDisposable
         Expect(ExitCode.Done, "run", ConfigFiles.Stormy(_folder, 200), "--out", _folder["out"]);
         string[] slides =
         [
-            "slide-boundary-break-even.png", "slide-boundary-retention.png", "slide-build.png", "slide-limits.png",
-            "slide-lost-writes.png", "slide-questions.png", "slide-regions.png", "slide-setup.png",
+            "slide-boundary-progress.png", "slide-boundary-replay-time.png", "slide-boundary-retention.png", "slide-build.png",
+            "slide-decision.png", "slide-lost-writes.png", "slide-questions.png", "slide-regions.png", "slide-setup.png",
         ];
         Assert.Equal(slides, Pictures);
         Assert.All(Pictures, name => Assert.Equal((1920, 1080), SizeOf(name)));
-        MessageAssert.Names(Expect(ExitCode.Done, "report", _folder["out"], "--png").Errors, "Wrote 13 PNG");
+        MessageAssert.Names(Expect(ExitCode.Done, "report", _folder["out"], "--png").Errors, "Wrote 14 PNG");
         string[] all =
         [
-            "boundary-break-even.png", "boundary-examples.png", "boundary-retention.png", "cluster-map.png",
+            "boundary-examples.png", "boundary-progress.png", "boundary-replay-time.png", "boundary-retention.png", "cluster-map.png",
             "limits.png", "losses.png", "lost-writes.png", "outcomes.png", "questions.png", "recovery.png", "regions.png",
             "right-choice.png", .. slides, "steps.png",
         ];
@@ -45,8 +45,8 @@ public sealed class PngPicturesTests : IDisposable
         // A figure's PNG is kept until the figure changes.
         string[] changed =
         [
-            "boundary-break-even.png", "boundary-retention.png", "limits.png", "losses.png", "outcomes.png", "questions.png",
-            "recovery.png", "regions.png", "right-choice.png", "steps.png",
+            "boundary-progress.png", "boundary-replay-time.png", "boundary-retention.png", "limits.png", "losses.png", "outcomes.png",
+            "questions.png", "recovery.png", "regions.png", "right-choice.png", "steps.png",
         ];
         string[] unchanged = [.. all.Except([.. slides, .. changed])];
         Expect(ExitCode.Done, "report", _folder["out"]);
@@ -85,13 +85,13 @@ public sealed class PngPicturesTests : IDisposable
         var errors = Expect(ExitCode.Done, "run", ConfigFiles.Stormy(_folder, 200), "--out", _folder["out"], "--png").Errors;
         Assert.Contains("\nNot written: slide-regions.png (", errors, StringComparison.Ordinal);
         Assert.Contains("\nNot written: regions.png (", errors, StringComparison.Ordinal);
-        Assert.Contains("; 12 of 13 PNG files written\n", errors, StringComparison.Ordinal);
+        Assert.Contains("; 13 of 14 PNG files written\n", errors, StringComparison.Ordinal);
         Assert.Equal(
             [
-                "boundary-break-even.png", "boundary-examples.png", "boundary-retention.png", "cluster-map.png",
+                "boundary-examples.png", "boundary-progress.png", "boundary-replay-time.png", "boundary-retention.png", "cluster-map.png",
                 "limits.png", "losses.png", "lost-writes.png", "outcomes.png", "questions.png", "recovery.png", "right-choice.png",
-                "slide-boundary-break-even.png", "slide-boundary-retention.png", "slide-build.png", "slide-limits.png",
-                "slide-lost-writes.png", "slide-questions.png", "slide-setup.png", "steps.png",
+                "slide-boundary-progress.png", "slide-boundary-replay-time.png", "slide-boundary-retention.png", "slide-build.png",
+                "slide-decision.png", "slide-lost-writes.png", "slide-questions.png", "slide-setup.png", "steps.png",
             ],
             Pictures);
         Assert.True(File.Exists(Path.Combine(Report, "index.html")));

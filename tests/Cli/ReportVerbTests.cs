@@ -10,11 +10,13 @@ public sealed class ReportVerbTests
 {
     private static readonly string[] _files =
     [
-        "boundary-break-even.svg", "boundary-examples.svg", "boundary-retention.svg", "causes.csv", "cluster-map.svg",
+        "boundary-examples.svg", "boundary-progress.svg", "boundary-replay-time.svg", "boundary-retention.svg", "causes.csv",
+        "cluster-map.svg", "dead-disk-test.json",
         "deciding.csv", "index.html", "limits.csv", "limits.svg", "losses.csv", "losses.svg", "lost-writes.svg", "outcomes.svg",
         "questions.csv", "questions.svg", "rare.csv", "recovery.svg", "regions.svg", "review.pdf", "right-choice.svg",
         "safety-test.csv", "safety-test.json", "scorecard.csv",
-        "slide-boundary-break-even.png", "slide-boundary-retention.png", "slide-build.png", "slide-limits.png", "slide-lost-writes.png",
+        "slide-boundary-progress.png", "slide-boundary-replay-time.png", "slide-boundary-retention.png", "slide-build.png",
+        "slide-decision.png", "slide-lost-writes.png",
         "slide-questions.png", "slide-regions.png", "slide-setup.png", "steps.csv", "steps.json", "steps.svg", "summary.csv",
         "v2-chart-points.csv", "v2-choices.json", "verdict.json",
     ];

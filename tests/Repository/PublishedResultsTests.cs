@@ -96,16 +96,13 @@ public sealed class PublishedResultsTests
     public void The_published_curves_have_their_points_in_a_file()
     {
         var points = Table("v2-chart-points.csv");
-        double ValueAt(string chart, string measure, string line, double x) => Number(points.Single(point =>
-            (point["chart"], point["measure"], point["line"]) == (chart, measure, line) && Number(point["x"]) == x)["value"]);
+        string LateAt(string chart, string line) => NumberText.Percent(Number(points.Single(point =>
+            (point["chart"], point["measure"], point["line"]) == (chart, "late", line))["value"]));
 
-        var noRebuild = ValueAt("retention_bytes", "no_rebuild", "v2", 17L << 30);
-        var withBestRetentionS = ValueAt("break_even", "compared_s_mean", "retention_bytes", 64L << 30);
-        var atBreakEvenS = ValueAt("break_even", "compared_s_mean", "break_even_factor", 1);
         string[] labels =
         [
-            $"17 GiB: {NumberText.Percent(noRebuild)}", $"best, at 64 GiB: {NumberText.Duration(withBestRetentionS)}",
-            $"rebuild only if faster: {NumberText.Duration(atBreakEvenS)}",
+            $"the rule: {LateAt("retention_bytes", "auto")}", $"best: {LateAt("retention_bytes", "22GiB")}",
+            $"without: {LateAt("no_progress_rounds", "none")}",
         ];
         var deck = string.Concat(ReviewTests.PagesOf(File.ReadAllBytes(Golden.PathOf($"{Folder}/review.pdf"))));
         MessageAssert.Names(deck, Array.ConvertAll(labels, ReviewTests.Packed));

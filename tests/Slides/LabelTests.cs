@@ -87,7 +87,7 @@ public sealed class LabelTests
     public void The_labels_of_two_dots_on_a_flat_curve_stay_apart(double first, double second)
     {
         var axis = new ChartAxis(new("share", "share", AxisUnit.None, AxisScale.Linear, 0, 1, 1));
-        var curve = CurvePicture.InDeck(axis, axis, [new(0.05, first), new(0.1, second)]) with
+        var curve = new CurvePicture(new(axis, axis) { IsLarge = true }, [new("", 0, [new(0.05, first), new(0.1, second)])])
         {
             Dots = [new(0.05, first, "64 MiB"), new(0.1, second, "16 GiB")],
         };

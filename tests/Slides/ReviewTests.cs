@@ -10,24 +10,25 @@ public sealed class ReviewTests
 {
     [Fact]
     [Nightly]
-    public void The_nine_slides_tell_the_story_in_order()
+    public void The_ten_slides_tell_the_story_in_order()
     {
         var report = ReportOf("boundaries", 20_000);
         var (pdf, deck) = (ReviewOf(report), ReportSlides.DeckOf(report));
         var pages = PagesOf(pdf);
         MessageAssert.Fits(
-            "When should V2 rebuild a replica? If …\nWith 48 GiB of retention, V2 catches up in … of scenarios, and V1.5 in …\n"
-                + "Against V1.5, V2 cuts lost writes …\nV1.5 loses writes in 3.…\n"
-                + "V2's limits: set the retention to …; keep the rule for a full device and the abort of slow replays\n"
-                + "With … of retention, V2 needs no rebuild in …\n"
+            "Build V2, with two rules\n"
+                + "With 48 GiB of retention, V2 catches up in … of scenarios, and V1.5 in …\n"
+                + "V1.5 rebuilds by accident in 1… % of 16,384 scenarios, and V2 in none\nV1.5 loses writes in 3.…\n"
+                + "Keep WAL until a rebuild would be faster: …\nGive a replay at least as long as a rebuild takes: …\n"
+                + "Do not abort replays for slow progress: …\n"
                 + "When writes outrun catch-up, V1.5 never recovers; V2…\n"
-                + "… recovers sooner than the best fixed retention, … GiB\n"
-                + "Build V2 with three changes…",
+                + "A later step, “V2 recommended”, …\nWe simulated 20,000 scenarios…",
             string.Join('\n', deck.Select(slide => slide.Title)));
-        Assert.Equal(9, pages.Count);
+        Assert.Equal(10, pages.Count);
         Assert.All(deck.Zip(pages), one => MessageAssert.Names(one.Second, Packed(one.First.Title), Packed(one.First.Line)));
-        Assert.Equal(pages[0], Assert.Single(pages, page => page.Contains("seed", StringComparison.Ordinal)));
+        Assert.Equal(pages[^1], Assert.Single(pages, page => page.Contains("seed", StringComparison.Ordinal)));
         Assert.All(pages, page => Assert.DoesNotMatch("(?<!sync)_", page));
+        MessageAssert.Names(string.Concat(pages), "explicit", "reservation", "lineage");
         Assert.Equal(pdf, ReviewOf(report));
         Assert.DoesNotContain("/Type3", Encoding.Latin1.GetString(pdf), StringComparison.Ordinal);
         CheckBrevity(report);
@@ -58,7 +59,7 @@ public sealed class ReviewTests
     {
         var report = ReportOf("my-cluster", 3000);
         var text = string.Concat(PagesOf(ReviewOf(report)));
-        MessageAssert.Names(text, Packed("of retention, V2 needs no rebuild"), Packed("not reached"));
+        MessageAssert.Names(text, Packed("GiB is enough"), Packed("slow progress has no clear effect in 3,000 outages"));
         Assert.DoesNotMatch("outrun|cannotfit", text);
         CheckBrevity(report);
     }

@@ -140,17 +140,12 @@ public sealed class StorySlideTests
     }
 
     [Fact]
-    public void The_next_step_has_the_mean_peak_of_WAL_that_falls_beside_the_worst_that_rises()
+    public void The_next_step_has_the_mean_peak_of_WAL_that_falls_beside_the_worst()
     {
         var row = ((WordTable)ChangeSection.Of(_boundaries.Value)!.Slide!.Picture).Rows[0];
-        MessageAssert.Fits("mean recovery … → … min; mean peak WAL 17 → … GiB", row[1]);
-        MessageAssert.Fits("worst peak WAL 1… → … GiB", row[2]);
+        MessageAssert.Fits("mean peak WAL 6… → … GiB", row[1]);
+        MessageAssert.Fits("worst peak still … GiB", row[2]);
     }
-
-    [Fact]
-    public void The_slide_says_that_the_smallest_device_bounds_the_advised_retention() => MessageAssert.Has(
-        "We advise 17 GiB, because much more would fill the smallest WAL device (20 GiB).",
-        RetentionSection.Of(_boundaries.Value)!.Slide!.Line);
 
     [Fact]
     [Nightly]
@@ -170,18 +165,18 @@ public sealed class StorySlideTests
             """).Report.Findings;
         MessageAssert.Has("but raises stranded replicas on a shared link from none to", OutcomeSection.Of(findings)!.Heading);
         var row = ((WordTable)ChangeSection.Of(findings)!.Slide!.Picture).Rows[0];
-        MessageAssert.Fits("Rebuild only if faster|mean peak WAL …|…", string.Join('|', row));
+        MessageAssert.Fits("Keep WAL only while needed|mean peak WAL …|…", string.Join('|', row));
     }
 
     /// <summary>Here a few failovers wait very long for a second replica, so the median would hide most of the cost.</summary>
     [Fact]
     [Nightly]
-    public void The_cost_of_confirming_a_new_primary_is_the_mean_as_in_the_scorecard()
+    public void The_cost_of_confirming_a_new_primary_is_the_mean()
     {
         var findings = _failover.Value;
-        var noPrimary = new Scorecard(findings).Rows.Single(row => row.Measure == Measure.WithoutPrimary);
+        var ofTunedV2 = findings.NextStep!.OfDeadDisks.Before.TextOf(Measure.WithoutPrimary);
         var cost = ((WordTable)ChangeSection.Of(findings)!.Slide!.Picture).Rows[^1][2];
-        MessageAssert.Fits($"no primary, mean {noPrimary.TextOf(_v2)} → … min", cost);
+        MessageAssert.Fits($"mean failover time {ofTunedV2} → … min", cost);
     }
 
     [Fact]
@@ -246,26 +241,12 @@ public sealed class StorySlideTests
     [Fact]
     public void V2_recommended_is_the_next_step_only_if_the_answer_recommends_it()
     {
-        MessageAssert.Fits("Next, V2 recommended cuts mean …", ChangesOf(_rounds.Value.Report).Title);
+        MessageAssert.Fits("A later step, “V2 recommended”, needs no tuning…", ChangesOf(_rounds.Value.Report).Title);
         var unsound = ChangesOf(_wan.Value.Report);
         Assert.Equal("V2 recommended is not advised here", unsound.Title);
         MessageAssert.Names(unsound.Line, "can still lose acknowledged writes");
         CheckBrevity(_wan.Value.Report);
         CheckBrevity(_nvme.Value.Report);
-    }
-
-    [Fact]
-    public void The_advised_retention_is_green_and_has_the_share_of_its_row()
-    {
-        var findings = _wan.Value.Report.Findings;
-        var slide = RetentionSection.Of(findings)!.Slide!;
-        var dots = ((CurvePicture)slide.Picture).Dots;
-        var advised = Assert.Single(dots, dot => dot.IsGood);
-        var row = findings.Deciding!.Rows.Single(one => one.Version == _v2 && one.Kind == RowRole.Settings);
-        Assert.Contains(row.Changes, change => change.Sets(VolumeParameters.RetentionBytes) && change.Number == advised.X);
-        Assert.Equal(row.Result.Shown(Measure.NoRebuild).Value, advised.Y);
-        MessageAssert.Names(slide.Title, advised.Label.Split(": "));
-        MessageAssert.Fits("8 GiB: today", dots.Single(dot => dot.X == 8L << 30).Label);
     }
 
     /// <summary>The writes reach 780 MiB/s. A link of 2 GB/s has room for them and the copy, and one of 600 MB/s has not.</summary>
@@ -282,26 +263,14 @@ public sealed class StorySlideTests
             }
             """).EndingAt(2000);
         var slide = ChaseSection.Of(new SimulatedFindings(config, 2000).Findings.WithLimits())!.Slide!;
-        var ofV2 = strandedOnSharedLink > 0 ? "recovers on its own link, but fails in 100\u00a0% on a shared one" : "aborts and rebuilds";
+        var ofV2 = strandedOnSharedLink > 0
+            ? "recovers given a separate link, but fails in 100\u00a0% on a shared one"
+            : "rebuilds instead";
         Assert.Equal($"When writes outrun catch-up, V1.5 never recovers; V2 {ofV2}", slide.Title);
         var bars = ((HarmBars)slide.Picture).Bars.ToDictionary(bar => bar.Label, bar => bar.Share);
-        MessageAssert.Has("This happens in 28 % of outages; all but V1.5 stream new writes during a rebuild.", slide.Line);
+        MessageAssert.Has("Writes outrun catch-up in 28 % of outages; all but V1.5 stream new writes during a rebuild.", slide.Line);
         Assert.Equal(["V1.5", "V1.5 patched, own link", "V2, own link", "V2, shared link"], bars.Keys);
         Assert.Equal(strandedOnSharedLink, bars["V2, shared link"]);
-    }
-
-    [Fact]
-    public void A_curve_that_the_WAL_device_cuts_off_does_not_say_that_more_buys_little()
-    {
-        ConfigChange[] small = [Parameter("retention_bytes", "64MiB"), Parameter("wal_capacity_bytes", "4GiB")];
-        MessageAssert.Names(RetentionSection.Of(ReportOf("my-cluster", 1000, small).Findings)!.Heading, "needs a larger WAL device");
-    }
-
-    [Fact]
-    public void More_retention_buys_nothing_only_if_the_curve_is_level_from_there_on()
-    {
-        var slide = RetentionSection.Of(ReportOf("my-cluster", 4096).Findings)!.Slide!;
-        MessageAssert.Fits("With … of retention, V2 needs no rebuild in 99.… % of outages; more buys little", slide.Title);
     }
 
     [Fact]

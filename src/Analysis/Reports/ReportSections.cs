@@ -11,13 +11,15 @@ internal static class ReportSections
     private static readonly Builder[] _all =
     [
         DecidingSection.Of,
+        DecisionSection.Of,
         RegionSection.Of,
         QuestionSection.Of,
         OutcomeSection.Of,
         LossSection.Of,
-        LimitSection.Of,
         RetentionSection.Of,
-        BreakEvenSection.Of,
+        ReplayTimeSection.Of,
+        ProgressSection.Of,
+        LimitSection.Of,
         ChaseSection.Of,
         ChangeSection.Of,
         SetupSection.Of,

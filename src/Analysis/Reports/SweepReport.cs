@@ -49,7 +49,7 @@ internal sealed class SweepReport(SweepConfig config, long scenarios, SweepAccum
     /// <summary>The studies that need no counts, and take longest. They can begin while the sweep still runs.</summary>
     internal static IStudy<object?>[] HeadStart(SweepConfig sweep) =>
     [
-        SequenceStudy.ExpectedFor(sweep), new SafetyTestStudy(sweep), new TableStudy(sweep), new RetentionStudy(sweep),
+        SequenceStudy.ExpectedFor(sweep), new SafetyTestStudy(sweep), new TableStudy(sweep), new AdvisedCurvesStudy(sweep),
         new ClusterStudy(sweep),
     ];
 

@@ -53,6 +53,8 @@ internal static class DisplayText
     internal static string Owned(ProtocolVersion owner, string thing) =>
         owner.IsBuiltIn && !owner.IsVariant ? $"{owner.Label}'s {thing}" : $"the {thing} of {owner.Label}";
 
+    internal static string Unbroken(string text) => text.Replace(' ', '\u00a0');
+
     internal static string Capital(string text) => text.Length == 0 ? "" : char.ToUpperInvariant(text[0]) + text[1..];
 
     /// <summary>Estimated width of a text in a sans-serif font, in the unit of <paramref name="sizePx"/>.</summary>

@@ -18,7 +18,7 @@ internal sealed class AutoRule
     /// <summary>The default reservation_ttl is at least this, so that a small volume's replay survives a burst.</summary>
     public const double LeastReservationS = 300;
 
-    /// <summary>A retention by rule leaves the rest of the device to the writes during a recovery.</summary>
+    /// <summary>The largest retention to use. It leaves the rest of the device to the writes during a recovery.</summary>
     public const double MostOfDevice = 7.0 / 8;
 
     private const double _hour = 3600;
@@ -101,10 +101,13 @@ internal sealed class AutoRule
 
     /// <summary>A reservation_ttl of so many copies. Unlike the default, it can be shorter than <see cref="LeastReservationS"/>.</summary>
     public static AutoRule ReservationOfCopies(double copies) => new(
-        [$"{copies} × volume_bytes ÷ rebuild_rate, at least {_leastValidReservationS} s and at most {_mostReservationS / _day} d"],
+        [
+            $"{copies} × volume_bytes ÷ rebuild_rate, less the writes if they share its link, ",
+            $"at least {_leastValidReservationS} s and at most {_mostReservationS / _day} d",
+        ],
         (ref ScenarioParameters p, in WeatherExtent _) =>
         {
-            var wantedS = copies * (p.VolumeBytes / p.RebuildRateBytesPerS);
+            var wantedS = copies * (p.VolumeBytes / p.CopyBytesPerS);
             p.ReservationTtlS = Branchless.Min(_mostReservationS, Branchless.Max(_leastValidReservationS, wantedS));
         });
 

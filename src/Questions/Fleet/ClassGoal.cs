@@ -141,7 +141,7 @@ internal sealed record ClassGoal(VolumeClass Class, List<GoalRow> Rows, Change[]
         Change[] values = [.. row.Edge, .. row.Changes];
         var devices = new GoalSearch(trials.For(trials.Sweep, values), WalCapacityBytes, question.WithChange).Run();
         var retention = values.OfType<SettingChange>().FirstOrDefault(value => value.Sets(RetentionBytes))?.Spec as ConstantSpec;
-        var leastBytes = (retention?.Value ?? 0) / ChangeSet.MostOfDevice;
+        var leastBytes = (retention?.Value ?? 0) / AutoRule.MostOfDevice;
         var device = devices.Values.Find(value => value.Number >= leastBytes && devices.Includes(value));
         return device?.Number > list.Specs.Support(WalCapacityBytes).Min
             ? (row with { Changes = [device, .. row.Changes] }, [.. values, device])

@@ -44,7 +44,10 @@ internal sealed class NodeLimits
         own.RebuildRateBytesPerS = Math.Min(own.RebuildRateBytesPerS, _bandwidthBytesPerS);
         if (volume.ReservationRule is { } reservation)
         {
-            var crowded = own with { RebuildRateBytesPerS = Math.Min(own.RebuildRateBytesPerS, CopyBytesPerS) };
+            // The default takes rebuild_rate as it is, while a multiple of the copy's time subtracts the writes on a shared link.
+            var crowded = reservation == AutoRule.ReservationTtl
+                ? own with { RebuildRateBytesPerS = Math.Min(own.RebuildRateBytesPerS, CopyBytesPerS) }
+                : WithShareOfLink(in own);
             reservation.Compute(ref crowded, default);
             own.ReservationTtlS = crowded.ReservationTtlS;
         }

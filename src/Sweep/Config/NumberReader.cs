@@ -35,7 +35,7 @@ internal sealed class NumberReader(ErrorList errors)
             return number + 0.0; // Turns −0 into 0.
         }
 
-        errors.AddExpected(value, Units.Describe(unit), Hint(unit, value));
+        errors.AddExpected(value, Units.Describe(unit), Hint(unit, value, canBeAuto: definition.AutoMeaning is not null));
         return null;
     }
 
@@ -79,11 +79,13 @@ internal sealed class NumberReader(ErrorList errors)
         return !double.IsNaN(EntryBytes);
     }
 
-    private static string Hint(UnitKind unit, LocatedValue value) => value.Kind switch
+    private static string Hint(UnitKind unit, LocatedValue value, bool canBeAuto) => value.Kind switch
     {
         _ when Units.Words(unit).Length > 0 => "",
         JsonKind.Number when Units.NeedsUnit(unit) => " without a unit",
         JsonKind.Array => $"; to draw a value write {{\"{SpecReader.Choice}\": […]}} or {{\"uniform\": [from, to]}}",
+        JsonKind.Text when canBeAuto && value.Text.Equals("auto", StringComparison.OrdinalIgnoreCase) =>
+            "; \"auto\" can only be the whole value, in lower case",
         JsonKind.Text when ChoiceHint.For(unit, value) is { } hint => hint,
         JsonKind.Text when value.Text == Units.None => "; \"none\" can only be the whole value or one of a choice, and only of a limit",
         JsonKind.Text when unit is UnitKind.EntryRate or UnitKind.ByteRate && value.Text is [.. var number, 'b', '/', 's']

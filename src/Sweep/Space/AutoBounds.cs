@@ -19,8 +19,12 @@ internal static class AutoBounds
     public static (double Min, double Max) OfReservation(SpaceSpecs specs, AutoRule rule)
     {
         var (volume, rate) = (specs.Support(VolumeBytes), specs.Support(RebuildRate));
-        var shortest = new ScenarioParameters { VolumeBytes = volume.Min, RebuildRateBytesPerS = rate.Max };
-        var longest = new ScenarioParameters { VolumeBytes = volume.Max, RebuildRateBytesPerS = rate.Min };
+        var (writes, entry) = (specs.Support(WriteRate), specs.Support(EntryBytes));
+        var cluster = new ScenarioParameters { RebuildTail = (Engine.RebuildTail)specs.Support(RecoveryParameters.RebuildTail).Min };
+        var shortest =
+            cluster with { VolumeBytes = volume.Min, RebuildRateBytesPerS = rate.Max, WriteRatePerS = writes.Min, EntryBytes = entry.Min };
+        var longest =
+            cluster with { VolumeBytes = volume.Max, RebuildRateBytesPerS = rate.Min, WriteRatePerS = writes.Max, EntryBytes = entry.Max };
         rule.Compute(ref shortest, default);
         rule.Compute(ref longest, default);
         return (shortest.ReservationTtlS, longest.ReservationTtlS);

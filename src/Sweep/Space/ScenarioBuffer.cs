@@ -7,6 +7,7 @@ internal sealed class ScenarioBuffer(ScenarioSource source)
     private ParameterValues _values = source.ConstantValues;
     private ScenarioParameters _parameters;
     private WeatherSummary _weather;
+    private WeatherExtent _extent;
     private int _faultCount;
 
     public ref ScenarioParameters Parameters => ref _parameters;
@@ -19,11 +20,14 @@ internal sealed class ScenarioBuffer(ScenarioSource source)
 
     public WeatherSummary Weather => _weather;
 
+    /// <summary>What its "auto" values were computed from.</summary>
+    public WeatherExtent Extent => _extent;
+
     public ScenarioBuffer Draw(long scenario)
     {
         // A caller may have changed the constant parameters of the last scenario.
         _parameters = source.ConstantParameters;
-        _faultCount = source.DrawOver(scenario, ref _values, ref _parameters, _timeline, Varied, out _weather);
+        _faultCount = source.DrawOver(scenario, ref _values, ref _parameters, _timeline, Varied, out _weather, out _extent);
         return this;
     }
 }

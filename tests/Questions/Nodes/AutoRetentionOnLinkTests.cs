@@ -1,5 +1,3 @@
-using WalSweep.Questions.Nodes;
-
 namespace WalSweep.Tests.Questions.Nodes;
 
 /// <summary>

@@ -58,8 +58,8 @@ public sealed class ResultTablesTests
         string[] headings = ["never recovers", _time.Heading, Measure.MeanPeakWal.Heading, "p99 of peak WAL"];
         var rows = Array.ConvertAll(["v1_5", "v2", "advised", "kept", "v2_recommended"], RowOf);
         CheckTable("### On equal terms", headings, rows);
-        AssertSays($"a mean of {rows[^1][2]}, and V2 with the advised retention in {rows[2][2]}", "README.md");
-        AssertSays($"needs {rows[^1][4]} of WAL or more, against V2's {rows[2][4]}", "README.md");
+        AssertSays($"from {rows[1][2]} to {rows[2][2]}. It raises the mean peak WAL from {rows[1][3]} to {rows[2][3]}.", "README.md");
+        AssertSays($"It recovers in {rows[^1][2]}, with a mean peak WAL of {rows[^1][3]}.", "README.md");
         var single = Run("['v2_recommended']", new ConfigChange("--set", "weather.outages", "1"));
         AssertSays($"V2 recommended takes {single["V2 recommended"][_time]:0} s");
     }

@@ -107,6 +107,12 @@ public sealed class AutoLimitTests
     public void A_wrong_multiple_is_explained(string key, string of, string times, string message) =>
         MessageAssert.Has(message, ErrorsOf($$""" "{{key}}": { "of": "{{of}}", "times": {{times}} } """));
 
+    [Theory]
+    [InlineData("\"AUTO\"")]
+    [InlineData("""{ "choice": ["auto", "1GiB"] }""")]
+    public void A_misplaced_auto_is_explained(string value) =>
+        MessageAssert.Has("\"auto\" can only be the whole value, in lower case", ErrorsOf($""" "retention_bytes": {value} """));
+
     [Fact]
     public void A_factor_multiplies_the_gaps_or_the_copies()
     {

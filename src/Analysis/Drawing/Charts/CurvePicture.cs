@@ -18,9 +18,15 @@ internal sealed record Guide(double At, string Style, string Label = "", bool Is
     /// <summary>Whether the label is near the right or upper end.</summary>
     internal bool IsLabelledAtEnd { get; init; }
 
+    /// <summary>Whether a level line's label prefers the room above it.</summary>
+    internal bool IsLabelledAbove { get; init; }
+
     /// <summary>With this, an upright guide is a strip that reaches to here.</summary>
     internal double? To { get; init; }
 }
+
+/// <summary>The area below a line, which hides those drawn before it. Its label may be empty, and has the area's colour.</summary>
+internal sealed record CurveArea(List<ChartPoint> Top, string Style, string Label, ChartPoint LabelNear);
 
 /// <summary>Curves over two axes, with guides and dots. Each label goes to the nearest free place, or else below the figure.</summary>
 internal sealed record CurvePicture(Panel Panel, IReadOnlyList<Series> Curves) : IPicture
@@ -40,6 +46,8 @@ internal sealed record CurvePicture(Panel Panel, IReadOnlyList<Series> Curves) :
     /// <summary>Labels keep this far from an axis or a frame.</summary>
     private const double _insetPx = 3;
 
+    internal IReadOnlyList<CurveArea> Areas { get; init; } = [];
+
     internal IReadOnlyList<CurveDot> Dots { get; init; } = [];
 
     internal IReadOnlyList<Guide> Guides { get; init; } = [];
@@ -53,10 +61,6 @@ internal sealed record CurvePicture(Panel Panel, IReadOnlyList<Series> Curves) :
     public double LeastWidthPx => 320;
 
     private double DotPx => Panel.IsLarge ? _largeDotPx : _dotPx;
-
-    /// <summary>One curve in the large style of the deck.</summary>
-    internal static CurvePicture InDeck(ChartAxis x, ChartAxis y, IEnumerable<ChartPoint> points) =>
-        new(new(x, y) { IsLarge = true }, [new("", 0, [.. points]) { LineStyle = DeckStyles.Curve }]);
 
     public double Draw(ICanvas canvas, Room room)
     {
@@ -78,6 +82,13 @@ internal sealed record CurvePicture(Panel Panel, IReadOnlyList<Series> Curves) :
     {
         var inner = area.Box.Grown(-_insetPx);
         var labels = new LabelRoom(Panel.IsLarge ? inner with { Y = area.Box.Y, Height = area.Box.Height } : inner, stepPx: 4);
+        foreach (var filled in Areas)
+        {
+            var top = filled.Top.ConvertAll(point => area.PointOf(point.X, point.Y));
+            canvas.Area([.. top, new(top[^1].X, area.Box.Bottom), new(top[0].X, area.Box.Bottom)], filled.Style);
+            Polyline.Spaced(top, _stepPx).ForEach(point => labels.Avoid(new BoxPx(point.X, point.Y, 0, area.Box.Bottom - point.Y)));
+        }
+
         foreach (var guide in Guides)
         {
             var box = BoxOf(guide, area);
@@ -131,21 +142,24 @@ internal sealed record CurvePicture(Panel Panel, IReadOnlyList<Series> Curves) :
             lines.Draw(canvas, x, found.Y, anchor);
         }
 
-        // The label of a level line goes below it, and those of the dots above it stay there.
-        var levelPx = double.NegativeInfinity;
+        // A dot's label must be the nearest, because nothing else ties it to its dot.
+        foreach (var dot in Dots.OrderBy(dot => !dot.IsGood))
+        {
+            Label(area.PointOf(dot.X, dot.Y), dot.Label, dot.LabelStyle);
+        }
+
         foreach (var guide in Guides)
         {
             var box = BoxOf(guide, area);
             var near = guide.IsLabelledAtEnd ? new PointPx(box.Right, box.Y) : new(box.X, box.Bottom);
             var beside = box.Grown(guide.LabelStyle.SizePx);
-            Label(near, guide.Label, guide.LabelStyle, place => place.Y > box.Y && beside.Overlaps(place), beside.Overlaps);
-            levelPx = guide.IsUpright ? levelPx : box.Y;
+            bool IsOnItsSide(BoxPx place) => guide.IsLabelledAbove ? place.Y < box.Y : place.Y > box.Y;
+            Label(near, guide.Label, guide.LabelStyle, place => IsOnItsSide(place) && beside.Overlaps(place), beside.Overlaps);
         }
 
-        foreach (var dot in Dots.OrderBy(dot => !dot.IsGood))
+        foreach (var filled in Areas.Where(one => one.Label.Length > 0))
         {
-            var middle = area.PointOf(dot.X, dot.Y);
-            Label(middle, dot.Label, dot.LabelStyle, place => middle.Y >= levelPx + DotPx || place.Y < levelPx);
+            Label(area.PointOf(filled.LabelNear.X, filled.LabelNear.Y), filled.Label, DeckStyles.Strong.In(filled.Style));
         }
     }
 

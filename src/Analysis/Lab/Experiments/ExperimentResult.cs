@@ -9,9 +9,6 @@ internal sealed record ExperimentResult(int Scenarios, string[] Keys, Total[] To
     /// <summary>Without scenarios, every measure is NaN.</summary>
     public static ExperimentResult Empty { get; } = new(0, [], []);
 
-    /// <summary>For a point of a curve: a setting's value, or a ratio.</summary>
-    public double At { get; init; }
-
     /// <summary>The commonest reason among the trials that rebuild or do not recover; null if there are none. It is not saved.</summary>
     internal Cause? CommonestReason { get; init; }
 
@@ -61,9 +58,6 @@ internal sealed record ExperimentResult(int Scenarios, string[] Keys, Total[] To
 
     /// <summary>Whether a mean leaves out trials that never settle.</summary>
     public bool Omits(Measure measure) => measure.SkipsUnsettled && this[Measure.Unsettled] > 0;
-
-    /// <summary>The result without its trials, small enough for a finding.</summary>
-    public ExperimentResult AsPoint(double at = 0) => this with { At = at, Trials = null };
 
     /// <summary>Whether two paired results agree in these measures, scenario by scenario.</summary>
     public bool IsSameIn(IEnumerable<Measure> measures, ExperimentResult other) =>

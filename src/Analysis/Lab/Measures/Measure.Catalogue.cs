@@ -93,10 +93,6 @@ internal sealed partial record Measure
     internal static readonly Measure RebuiltRecovery =
         Time("rebuilt_s_mean", "mean recovery with a rebuild", CompletedRecovery.Value!.OnlyIf(HasRebuild));
 
-    /// <summary><see cref="CompletedRecovery"/> in the scenarios that every design of one chart recovers. Its study picks those.</summary>
-    internal static readonly Measure CommonRecovery =
-        CompletedRecovery with { Key = "compared_s_mean", Heading = "mean compared recovery" };
-
     /// <summary>A peak cannot exceed the device, so endless replays count too. Leaving them out would flatter their version.</summary>
     internal static readonly Measure MeanPeakWal =
         Size("wal_peak_bytes_mean", "mean peak WAL", WalPeakBytes).Weighed(Topic.Wal, "keeps less WAL", "keeps more WAL");

@@ -15,13 +15,10 @@ internal enum ChangeKind
 /// <summary>Changes that a team makes together, with the name that a plan gives them.</summary>
 internal sealed record ChangeSet(string Name, ChangeKind Kind, params IReadOnlyList<Change> Changes)
 {
-    /// <summary>The largest retention to try. It leaves the rest of the device to the writes during a recovery.</summary>
-    public const double MostOfDevice = AutoRule.MostOfDevice;
-
     /// <summary>The largest retention, whatever the size of the device.</summary>
     public static SettingChange LargestRetention { get; } = new(
         VolumeParameters.RetentionBytes,
-        new RelativeSpec(VolumeParameters.WalCapacityBytes, new ConstantSpec(MostOfDevice)),
+        new RelativeSpec(VolumeParameters.WalCapacityBytes, new ConstantSpec(AutoRule.MostOfDevice)),
         "7/8 of the device");
 
     public static ChangeSet KeepMoreWal { get; } =

@@ -90,9 +90,6 @@ internal static class Margins
 
         /// <summary>A title prefers a measure that differs by this factor.</summary>
         internal const double TimesForTitle = 1.5;
-
-        /// <summary>Two points of a curve of times look like a tie within this part of each other.</summary>
-        internal const double Tie = 0.03;
     }
 
     /// <summary>For a report's first sentence, which needs a gap that a reader sees in two rounded percentages.</summary>

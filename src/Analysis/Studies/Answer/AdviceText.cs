@@ -10,6 +10,8 @@ internal sealed class AdviceText(DecidingFindings deciding, DecidingRow advice)
 
     private Measure MainGain => RowRules.MainGain(advice.Result, _asConfigured);
 
+    private bool HelpsInTable => RowRules.Helps(advice.Result, _asConfigured);
+
     private string? Retention => DecidingFindings.RetentionIn(advice);
 
     /// <summary>Its changes. Null if the row's own label gives them.</summary>
@@ -24,13 +26,33 @@ internal sealed class AdviceText(DecidingFindings deciding, DecidingRow advice)
         }
 
         var costs = deciding.AdviceCosts.Select((cost, place) => SayCost(cost, place == 0 ? "The advice has a cost:" : "Also,"));
-        return $"{string.Join(' ', costs)} In return, {Movement(MainGain, _asConfigured, advice.Result)}.";
+        var inReturn = HelpsInTable ? $" In return, {Movement(MainGain, _asConfigured, advice.Result)}." : "";
+        return string.Join(' ', costs) + inReturn;
     }
 
-    /// <summary>Null unless V1.5 patched was simulated with the same changes.</summary>
+    /// <summary>The gains that only the curves of V2's limits show. Null if the table's columns explain all changes.</summary>
+    /// <param name="check">The progress check, if the advice drops it.</param>
+    internal string? SayHiddenGains(CheckEffect? check)
+    {
+        List<string> sentences = [];
+        if (!HelpsInTable && advice.Tuning?.LessLate is var (before, after))
+        {
+            var (from, to) = (before.TextOf(LimitCurve.Late), after.TextOf(LimitCurve.Late));
+            sentences.Add($"The advice cuts the share that recovers later than it could from {from} to {to}.");
+        }
+
+        if (check is { OnlyCosts: true })
+        {
+            sentences.Add($"The progress check {ProgressWords.SayNoGain(check)}, and {ProgressWords.SayCost(check)}.");
+        }
+
+        return sentences.Count == 0 ? null : string.Join(' ', sentences);
+    }
+
+    /// <summary>Null unless V1.5 patched was simulated with the same changes, and the table shows what they gain.</summary>
     internal string? SayOfPatched()
     {
-        if (deciding is not { Patched: { } patched, PatchedAsAdvised: { } advised })
+        if (!HelpsInTable || deciding is not { Patched: { } patched, PatchedAsAdvised: { } advised })
         {
             return null;
         }

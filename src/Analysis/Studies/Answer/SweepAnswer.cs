@@ -117,15 +117,16 @@ internal sealed class SweepAnswer
             ["raise"] = List(_isTrustworthy || Measures is null ? [] : Distrust.SettingsToRaise(_findings)),
             ["rows"] = new JsonArray([.. rows.Select(row => JsonNode.Parse(row))]),
             ["verdict"] = Verdict?.Json(),
-            ["recommendations"] = List(Present(ToBuild?.Text, ToSet)),
+            ["recommendations"] = List(Present(ToSet, ToBuild?.Text)),
             ["advised"] = List(Deciding?.Advice?.Changes.Select(change => change.ToString()) ?? []),
         };
     }
 
-    private static List<string> SayEffects(DecidingFindings deciding, DecidingRow advice)
+    private List<string> SayEffects(DecidingFindings deciding, DecidingRow advice)
     {
         var text = new AdviceText(deciding, advice);
-        return Present(text.SayCosts(), Recommendation.NameWeakerPromise(deciding), text.SayOfPatched());
+        var hiddenGains = text.SayHiddenGains(advice.Tuning is { DropsCheck: true } ? _findings.Progress : null);
+        return Present(hiddenGains, text.SayCosts(), Recommendation.NameWeakerPromise(deciding), text.SayOfPatched());
     }
 
     private static List<string> Present(params string?[] sentences) => [.. sentences.OfType<string>()];

@@ -86,9 +86,9 @@ internal static class ChaseSection
         {
             { Old.Stranded: 0, Own.Stranded: 0, OnSharedLink: { Stranded: > 0 } shared } => $"only {Say(shared, "recovers")}",
             { Own.Stranded: 0, OnSharedLink: { Stranded: > 0 } shared } =>
-                $"{Say(chase.Old, "recovers")}; {chase.Own.Version.Label} recovers on its own link, "
+                $"{Say(chase.Old, "recovers")}; {chase.Own.Version.Label} recovers given a separate link, "
                 + $"but fails in {NumberText.Percent(ShareOf(chase, shared))} on a shared one",
-            _ => $"{Say(chase.Old, "recovers")}; {Say(chase.Own, "aborts and rebuilds")}",
+            _ => $"{Say(chase.Old, "recovers")}; {Say(chase.Own, "rebuilds instead")}",
         };
     }
 
@@ -100,7 +100,7 @@ internal static class ChaseSection
         var specs = findings.Config.Specs;
         var isUnequal = specs.Streams(chase.Own.Version) && !specs.Streams(chase.Old.Version);
         var streaming = isUnequal ? $"; all but {chase.Old.Version.Label} stream new writes during a rebuild" : "";
-        return $"This happens in {NumberText.RarePercent(chase.Share)} of {findings.Noun}s{streaming}.";
+        return $"Writes outrun catch-up in {NumberText.RarePercent(chase.Share)} of {findings.Noun}s{streaming}.";
     }
 
     /// <summary>A replica that never recovers can fill the WAL device, and so hold writes back for good.</summary>

@@ -9,43 +9,37 @@ internal sealed record ChangeRow(string[] OnPage, string[] OnSlide);
 /// <summary>Puts each change of V2 recommended into words. The two for dead disks come last.</summary>
 internal sealed class ChangeRows(SweepFindings findings, OpenChoices choices, NextStep step)
 {
-    /// <summary>The worst peak of WAL can rise while the mean falls, so the slide can have both.</summary>
-    private static readonly Measure[] _peaks = [Measure.PeakWal, Measure.MeanPeakWal];
-
     private static readonly Measure[] _onPage =
         [Measure.NotRecovered, Measure.CompletedRecovery, Measure.Sent, Measure.Blocked, Measure.WithoutWrites, Measure.MeanPeakWal];
 
-    /// <summary>The clear gains in time and in WAL, such as "mean recovery 6.5 → 5 min".</summary>
-    internal List<string> Gains => SayTimeAndWal(measure => step.OfAll.Before.IsWorseThan(step.OfAll.After, measure));
+    /// <summary>The clear gains in time and in WAL, the time first.</summary>
+    internal List<Measure> Gains =>
+        TimeAndWal(measure => step.OfAll.Before.IsWorseThan(step.OfAll.After, measure), Measure.MeanPeakWal);
 
-    /// <summary>The same for every cost that shows in the rounded numbers.</summary>
-    internal List<string> Costs => SayTimeAndWal(measure => Rises(step.OfAll, measure));
+    /// <summary>Every such cost that shows in the rounded numbers. The worst peak of WAL can rise while the mean falls.</summary>
+    internal List<Measure> Costs => TimeAndWal(measure => Rises(step.OfAll, measure), Measure.PeakWal, Measure.MeanPeakWal);
 
     internal List<ChangeRow> All() =>
         step.OfStream is { } effect ? [BreakEven(), Stream(effect), Beside(), Establish()] : [BreakEven(), Beside(), Establish()];
+
+    internal static string NameOf(Measure timeOrWal) => timeOrWal switch
+    {
+        _ when timeOrWal == Measure.CompletedRecovery => "mean recovery",
+        _ when timeOrWal == Measure.PeakWal => "worst peak WAL",
+        _ => timeOrWal.Heading,
+    };
 
     private static bool Rises(BeforeAndAfter effect, Measure measure) =>
         effect.After[measure] > effect.Before[measure] && effect.After.TextOf(measure) != effect.Before.TextOf(measure);
 
     private static string FromTo(BeforeAndAfter effect, Measure measure) =>
-        Unbroken(NumberText.FromTo(effect.Before.TextOf(measure), effect.After.TextOf(measure)));
-
-    private static string Unbroken(string text) => text.Replace(' ', '\u00a0');
+        DisplayText.Unbroken(NumberText.FromTo(effect.Before.TextOf(measure), effect.After.TextOf(measure)));
 
     private static string Sentence(BeforeAndAfter effect, params IEnumerable<Measure> measures) =>
         $"{DisplayText.Capital(effect.TextOf(measures))}.";
 
-    private List<string> SayTimeAndWal(Predicate<Measure> applies)
-    {
-        string Say(string name, Measure measure) => $"{Unbroken(name)} {FromTo(step.OfAll, measure)}";
-        List<string> said = applies(Measure.CompletedRecovery) ? [Say("mean recovery", Measure.CompletedRecovery)] : [];
-        if (Array.Find(_peaks, applies) is { } wal)
-        {
-            said.Add(Say(wal == Measure.PeakWal ? "worst peak WAL" : "mean peak WAL", wal));
-        }
-
-        return said;
-    }
+    private static List<Measure> TimeAndWal(Predicate<Measure> applies, params Measure[] peaks) =>
+        [.. new[] { Measure.CompletedRecovery }.Where(applies.Invoke), .. peaks.Where(applies.Invoke).Take(1)];
 
     /// <summary>Its numbers are those of all changes together, because its rule needs the others.</summary>
     private ChangeRow BreakEven()
@@ -53,6 +47,7 @@ internal sealed class ChangeRows(SweepFindings findings, OpenChoices choices, Ne
         var (before, after) = step.OfAll;
         var gains = Array.FindAll(_onPage, measure => before.IsWorseThan(after, measure));
         var costs = Array.FindAll(_onPage, measure => after.IsWorseThan(before, measure));
+        string Say(Measure measure) => $"{DisplayText.Unbroken(NameOf(measure))} {FromTo(step.OfAll, measure)}";
         return new(
             OnPage:
             [
@@ -62,9 +57,9 @@ internal sealed class ChangeRows(SweepFindings findings, OpenChoices choices, Ne
             ],
             OnSlide:
             [
-                "Rebuild only if faster",
-                string.Join("; ", Gains.DefaultIfEmpty("no limits to tune")),
-                string.Join("; ", Costs.DefaultIfEmpty("room for missed WAL")),
+                "Keep WAL only while needed",
+                string.Join("; ", Gains.Select(Say).DefaultIfEmpty("no limits to tune")),
+                string.Join("; ", Costs.Select(Say).DefaultIfEmpty($"worst peak still {after.TextOf(Measure.PeakWal)}")),
             ]);
     }
 
@@ -112,9 +107,9 @@ internal sealed class ChangeRows(SweepFindings findings, OpenChoices choices, Ne
             ],
             OnSlide:
             [
-                "Replicas confirm a new primary",
+                "Replicas confirm new primaries",
                 Briefly(RecommendedChanges.Establish, "survives disk loss mid-failover"),
-                mean is null ? "reads wait longer" : $"no primary, mean {mean}",
+                mean is null ? "reads wait longer" : $"mean failover time {mean}",
             ]);
     }
 

@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Checking;
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Statistics;
@@ -43,7 +44,7 @@ internal static class ChangeSection
         string[] headings = [$"Change of {recommended.Label}", $"Gain over {baseline}", "Cost"];
         var words = new ChangeRows(findings, choices, step);
         var rows = words.All();
-        var table = new WordTable(["change", $"gain over {step.Baseline}", "cost"], rows.ConvertAll(row => row.OnSlide));
+        var table = new WordTable(["change", isUntuned ? "gain" : "gain over tuned V2", "cost"], rows.ConvertAll(row => row.OnSlide));
         var line = findings.RecommendsChoices && choices.IsSound ? SayDeadDisks(findings, step) : SayObjection(findings, choices);
         return ReportSection.Of(Id, new(Id, TitleOf(findings, choices, words), table, line)) with
         {
@@ -52,6 +53,29 @@ internal static class ChangeSection
             Configs = [file],
             Commands = [findings.Commands.Of("Search longer for a flaw", "check", findings.Commands.InReport(file.FileName), search)],
         };
+    }
+
+    /// <summary>The slide's numbers: all changes on the sample, and only the two for dead disks in failovers.</summary>
+    internal static IEnumerable<ChartNumbers> NumbersOf(SweepFindings findings)
+    {
+        if (findings.NextStep is not { } step)
+        {
+            return [];
+        }
+
+        var advised = string.Join(' ', findings.Deciding?.Tuned(findings.Choices!.Version).Changes ?? []);
+        ChartNumbers Of(string chart, string changed, BeforeAndAfter effect, params Measure[] measures)
+        {
+            ChartRow RowOf(string line, ExperimentResult result) =>
+                new(line, double.NaN, line, result.Scenarios, [.. measures.Select(one => new ChartValue(one, result.Shown(one)))]);
+            return new(chart, "design", advised, [RowOf("tuned", effect.Before), RowOf(changed, effect.After)]);
+        }
+
+        return
+        [
+            Of("next_step", "all_changes", step.OfAll, Measure.CompletedRecovery, Measure.MeanPeakWal, Measure.PeakWal),
+            Of("next_step_failovers", "disk_changes", step.OfDeadDisks, Measure.WithoutPrimary, Measure.Lost, Measure.LeftWithoutPrimary),
+        ];
     }
 
     private static string Outcome(OpenChoices choices)
@@ -75,10 +99,11 @@ internal static class ChangeSection
         }
 
         var survivesDisk = choices.Needed.Contains(RecommendedChanges.Beside) || choices.Needed.Contains(RecommendedChanges.Establish);
-        var withoutNumbers = survivesDisk ? "survives disk loss" : "needs no tuning";
-        var gain = rows.Gains is [var main, ..] ? $"cuts {main}" : withoutNumbers;
-        var cost = rows.Costs is [var first, ..] ? $", but raises {first}" : "";
-        return $"Next, {name} {gain}{cost}";
+        var (before, after) = findings.NextStep!.OfAll;
+        var gain = rows.Gains is [var main, ..]
+            ? $"cuts {ChangeRows.NameOf(main)} from {before.TextOf(main)} to {after.TextOf(main)}"
+            : "needs no tuning";
+        return $"A later step, “{name}”, {gain}{(survivesDisk ? ", and survives disk loss" : "")}";
     }
 
     /// <summary>The search aims at a flaw, so only the sample can tell how often the two changes for dead disks matter.</summary>
@@ -100,7 +125,7 @@ internal static class ChangeSection
 
         return findings.SafetyTest is null && !findings.Config.CanLoseDisk
             ? "The last two matter only if disks die, and here none does."
-            : $"The last two rarely matter: in none of {failovers}.";
+            : $"The last two matter only for such disk losses: none in {failovers}.";
     }
 
     private static IEnumerable<string> Remarks(SweepFindings findings, OpenChoices choices, NextStep step)

@@ -17,7 +17,9 @@ internal static class AdviceCosts
         List<Measure> worse = [.. Measure.OfAnswer.Where(column => RowRules.LooksWorse(advice.Result, asConfigured, column))];
 
         // That more retention alone takes more WAL needs no explanation.
-        var isOnlyRetention = advice.Changes.TrueForAll(change => change.Sets(VolumeParameters.RetentionBytes));
+        var dropsCheck = advice.Tuning is { DropsCheck: true };
+        var forRecovery = advice.Changes.FindAll(change => !(dropsCheck && change.Sets(V2Limit.Progress.Setting)));
+        var isOnlyRetention = forRecovery is [var only] && only.Sets(VolumeParameters.RetentionBytes);
         worse.RemoveAll(column => isOnlyRetention && column == Measure.PeakWal);
         if (worse.Count == 0)
         {

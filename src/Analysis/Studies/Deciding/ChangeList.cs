@@ -52,7 +52,7 @@ internal sealed class ChangeList
     /// <summary>Each timer and budget at <c>none</c>.</summary>
     public List<SettingChange> Lifts { get; }
 
-    /// <summary>7/8 of the device. Null if the device is itself a multiple of the retention.</summary>
+    /// <summary>7/8 of the device. Null if the retention follows a rule, or if the device is a multiple of it.</summary>
     public SettingChange? Retention { get; }
 
     public List<Change> OtherSettings { get; }
@@ -136,7 +136,7 @@ internal sealed class ChangeList
     /// <summary>One size that fits every device. It follows the device instead if that depends on the volume, or is very small.</summary>
     private SettingChange? MostRetention()
     {
-        if (!IsValid(ChangeSet.LargestRetention))
+        if (Specs.HasAutoRetention || !IsValid(ChangeSet.LargestRetention))
         {
             return null;
         }

@@ -21,7 +21,18 @@ internal enum RowRole
 }
 
 /// <summary>A row of the answer's table: a version with some changes, on the same scenarios as every other row.</summary>
-internal sealed record DecidingRow(ProtocolVersion Version, RowRole Kind, List<Change> Changes, ExperimentResult Result);
+internal sealed record DecidingRow(ProtocolVersion Version, RowRole Kind, List<Change> Changes, ExperimentResult Result)
+{
+    /// <summary>Null unless the curves of V2's limits have chosen its changes.</summary>
+    internal TunedLimits? Tuning { get; init; }
+
+    /// <summary>Whether it clearly helps, in the table or on a curve, and does no harm.</summary>
+    internal bool IsAdvisable(DecidingRow asConfigured)
+    {
+        var helps = RowRules.Helps(Result, asConfigured.Result) || Tuning is { LessLate: not null } or { DropsCheck: true };
+        return helps && !RowRules.DoesHarm(Result, asConfigured.Result);
+    }
+}
 
 /// <summary>Picks the rows of the answer, and so its advice. It simulates each row on the report's sample.</summary>
 /// <param name="sweep">It ends where the sweep has got to.</param>
@@ -33,15 +44,18 @@ internal sealed class DecidingRows(SweepConfig sweep, Lab lab)
 
     public ScenarioSet Scenarios { get; } = lab.Get(new SampleStudy(sweep));
 
-    /// <summary>The best of a version's rows of one kind that clearly help and do no harm. Null if there is none.</summary>
+    /// <summary>The best of a version's rows of one kind that can be advised. A tuned one comes first. Null if there is none.</summary>
     public static DecidingRow? BestOf(List<DecidingRow> rows, RowRole kind)
     {
-        var asConfigured = rows[0].Result;
         DecidingRow? best = null;
-        foreach (var row in rows.Where(row => row.Kind == kind))
+        foreach (var row in rows.Where(row => row.Kind == kind && row.IsAdvisable(rows[0])))
         {
-            var isGood = RowRules.Helps(row.Result, asConfigured) && !RowRules.DoesHarm(row.Result, asConfigured);
-            if (isGood && (best is null || RowRules.IsBetter(row.Result, best.Result)))
+            if (row.Tuning is not null)
+            {
+                return row;
+            }
+
+            if (best is null || RowRules.IsBetter(row.Result, best.Result))
             {
                 best = row;
             }
@@ -50,13 +64,18 @@ internal sealed class DecidingRows(SweepConfig sweep, Lab lab)
         return best;
     }
 
-    /// <summary>Settings, unless they leave a severe harm that hardware cures. Null if no row can be advised.</summary>
+    /// <summary>Settings, unless they cut no harm of the table, or leave a severe one that hardware cures. Null without either.</summary>
     public static DecidingRow? AdviceAmong(List<DecidingRow> rows)
     {
         var settings = BestOf(rows, RowRole.Settings);
         var hardware = BestOf(rows, RowRole.Hardware);
-        var needsHardware = settings is null || (hardware is not null && RowRules.CutsSevereHarm(hardware.Result, settings.Result));
-        return needsHardware ? hardware : settings;
+        if (settings is null || hardware is null)
+        {
+            return settings ?? hardware;
+        }
+
+        var isEnough = RowRules.Helps(settings.Result, rows[0].Result) && !RowRules.CutsSevereHarm(hardware.Result, settings.Result);
+        return isEnough ? settings : hardware;
     }
 
     /// <summary>The version as configured, and then the changes worth showing. A sweep that is too small gets no changes.</summary>
@@ -68,8 +87,16 @@ internal sealed class DecidingRows(SweepConfig sweep, Lab lab)
         var found = sweep.Count < Sample.Least ? [] : lab.Get(new RowChoice(Scenarios, version, glanced));
         List<List<Change>> listed = [[], .. found];
         List<DecidingRow> rows = [.. lab.Map(listed, changes => Simulate(version, KindOf(changes, list), changes))];
-        if (sweep.Count >= Sample.Least)
+        if (sweep.Count < Sample.Least)
         {
+            return rows;
+        }
+
+        StopRareLoss(rows, list);
+        if (CurveLab.HasLimits(version))
+        {
+            // The tuned row keeps the cure of a rare loss, even if its own sample has none. It may also have one of its own.
+            rows = TunedRows.Of(rows, this, new(Scenarios, version, lab));
             StopRareLoss(rows, list);
         }
 
@@ -91,7 +118,7 @@ internal sealed class DecidingRows(SweepConfig sweep, Lab lab)
     public ExperimentResult? TrySimulate(ProtocolVersion version, List<Change> changes) =>
         ChangeList.Allows(sweep, version, changes) ? lab.Get(ExperimentOn(version, changes)) : null;
 
-    /// <summary>The changes become a design, as in the steps and the retention's curve. So those find this result.</summary>
+    /// <summary>The changes become a design, as in the steps. So those find this result.</summary>
     private Experiment ExperimentOn(ProtocolVersion version, List<Change> changes)
     {
         if (changes.Count == 0)
@@ -136,7 +163,7 @@ internal sealed class DecidingRows(SweepConfig sweep, Lab lab)
         }
 
         List<Change> changes = [.. best.Changes, beside];
-        var safer = Simulate(best.Version, KindOf(changes, list), changes);
+        var safer = Simulate(best.Version, KindOf(changes, list), changes) with { Tuning = best.Tuning };
         var isNew = !rows.Exists(row => row.Changes.Select(change => change.Key).SequenceEqual(changes.Select(change => change.Key)));
         if (!isNew || !RowRules.LosesLess(safer.Result, best.Result) || RowRules.DoesHarm(safer.Result, best.Result))
         {

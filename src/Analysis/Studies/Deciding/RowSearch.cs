@@ -272,6 +272,6 @@ internal sealed class RowSearch(ChangeList list, SearchTrials trials, Lab lab)
         var constants = row.OfType<SettingChange>().Where(change => change.Spec is ConstantSpec).ToList();
         var device = constants.Find(change => change.Sets(WalCapacityBytes));
         var retention = constants.Find(change => change.Sets(RetentionBytes));
-        return device is null || retention is null || retention.Number <= ChangeSet.MostOfDevice * device.Number;
+        return device is null || retention is null || retention.Number <= AutoRule.MostOfDevice * device.Number;
     }
 }

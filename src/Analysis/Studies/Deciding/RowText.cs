@@ -51,6 +51,7 @@ internal static class RowText
         return (commands with { TagBytes = _tagBytes }).RunChanged("changed", [.. words]);
     }
 
-    internal static string InWords(Change change) =>
-        change is SettingChange { Spec: not ConstantSpec } ? $"{change.Key} ({change.Text})".Replace(' ', '\u00a0') : change.ToString();
+    internal static string InWords(Change change) => change is SettingChange { Spec: not (ConstantSpec or AutoSpec { Unit: null }) }
+        ? $"{change.Key} ({change.Text})".Replace(' ', '\u00a0')
+        : change.ToString();
 }

@@ -5,10 +5,9 @@ internal sealed class JudgedLimit(AdvisedLimits advice, LimitEffect effect)
 {
     private static readonly Dictionary<V2Limit, Names> _names = new()
     {
-        [V2Limit.Retention] = new("Cap the WAL (retention)", "the retention", "WAL", "missed too much WAL"),
-        [V2Limit.FullDevice] =
-            new("Drop the replica on\u00a0a\u00a0full\u00a0device", "the rule for a full device", "device", "fills the device"),
-        [V2Limit.Abort] = new("Abort a slow replay", "the abort of slow replays", "replay", "replays too slowly"),
+        [V2Limit.Retention] = new("Cap the WAL (retention)", "the retention"),
+        [V2Limit.FullDevice] = new("Drop the replica on\u00a0a\u00a0full\u00a0device", "the rule for a full device"),
+        [V2Limit.Abort] = new("Abort a slow replay", "the abort of slow replays"),
     };
 
     public LimitEffect Effect => effect;
@@ -21,12 +20,6 @@ internal sealed class JudgedLimit(AdvisedLimits advice, LimitEffect effect)
     public string Heading => _names[effect.Limit].Heading;
 
     public string Noun => _names[effect.Limit].Noun;
-
-    /// <summary>One word for it, as in "the WAL limit".</summary>
-    public string Topic => _names[effect.Limit].Topic;
-
-    /// <summary>What a replica does to reach the limit, as advised.</summary>
-    public string Condition => AdvisedSize is { } size ? $"missed over {size} of WAL" : _names[effect.Limit].Condition;
 
     /// <summary>The verdict without its value. It is a verb if the limit is wanted.</summary>
     public string Word => Verdict switch
@@ -41,9 +34,9 @@ internal sealed class JudgedLimit(AdvisedLimits advice, LimitEffect effect)
     /// <summary>Such as " to 51 GiB"; empty unless the verdict changes the retention.</summary>
     public string Target => AdvisedSize is { } size ? $" to {size}" : "";
 
-    /// <summary>Whether the advised retention is below some of the config's.</summary>
+    /// <summary>Whether the advised retention can be below the config's.</summary>
     private bool LowersSome => effect.Limit == V2Limit.Retention && advice.ChangesOf(effect.Limit) is [var change]
-        && change.Number < advice.Config.Specs.For(advice.Version).Support(change.Setting).Max;
+        && advice.BoundsOf(change).Min < advice.Specs.Support(change.Setting).Max;
 
     private string? AdvisedSize => IsWanted && effect.Limit == V2Limit.Retention && advice.ChangesOf(effect.Limit) is [var change]
         ? LimitText.ValueOf(change)
@@ -60,5 +53,5 @@ internal sealed class JudgedLimit(AdvisedLimits advice, LimitEffect effect)
     public static IEnumerable<List<JudgedLimit>> ByVerdict(List<JudgedLimit> limits) =>
         limits.OrderBy(limit => limit.Verdict).GroupBy(limit => limit.Word).Select(alike => alike.ToList());
 
-    private sealed record Names(string Heading, string Noun, string Topic, string Condition);
+    private sealed record Names(string Heading, string Noun);
 }

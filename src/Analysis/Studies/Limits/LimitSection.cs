@@ -3,7 +3,7 @@ using WalSweep.Analysis.Pages;
 
 namespace WalSweep.Analysis.Studies;
 
-/// <summary>The slide on what V2's limits save and cost, with its caveats and its file.</summary>
+/// <summary>The table on what V2's limits save and cost, with its caveats and its file.</summary>
 internal static class LimitSection
 {
     internal const string Id = "v2-boundaries";
@@ -29,6 +29,7 @@ internal static class LimitSection
         var withoutAbort = findings.Commands.RunChanged("unlimited", [.. lifts, "--count", $"{advice.Scenarios}"]);
         return ReportSection.Of(Id, new LimitSlide(findings, limits).Build()) with
         {
+            IsOfPageOnly = true,
             Tables = [LimitFile.Of(advice, findings.LimitEffects)],
             Remarks = [.. limits.SelectMany(CaveatsOf), .. CaveatsOf(advice)],
             Guide = _guide,

@@ -8,12 +8,18 @@ internal static class LimitText
     /// <summary>A size is shown exactly if that takes fewer characters than this, and otherwise rounded.</summary>
     private const int _tooLongForExactSize = 8;
 
-    /// <summary>Such as "a round limit of 128", or "no round limit".</summary>
-    public static string SettingOf(SettingChange change) =>
-        double.IsInfinity(change.Number) ? $"no {NameOf(change)}" : $"a {SettingNames.Of(change.Setting)} of {ValueOf(change)}";
+    /// <summary>Such as "round limit 128", or "no round limit".</summary>
+    public static string SettingOf(SettingChange change) => change.Spec is ConstantSpec { Value: double.PositiveInfinity }
+        ? $"no {NameOf(change)}"
+        : $"{SettingNames.Of(change.Setting)} {ValueOf(change)}";
 
     public static string ValueOf(SettingChange change)
     {
+        if (change.Spec is not ConstantSpec || Units.Words(change.Setting.Unit).Length > 0)
+        {
+            return SpecText.Spaced(change);
+        }
+
         if (double.IsInfinity(change.Number))
         {
             return "none";

@@ -25,17 +25,15 @@ internal static class LimitVerdicts
 {
     public static LimitVerdict VerdictOn(this AdvisedLimits advice, LimitEffect effect)
     {
+        // The advice comes first: it also knows the curves. A group is not kept as it is if one of its budgets changes.
+        if (advice.ChangesOf(effect.Limit) is [var change, ..])
+        {
+            return advice.BoundsOf(change).Max < advice.Specs.Support(change.Setting).Min ? LimitVerdict.Lower : LimitVerdict.Raise;
+        }
+
         if (effect.Unjudged is { } reason)
         {
             return reason;
-        }
-
-        // The advice may change one budget of a group that does no harm as a whole.
-        var followsAdvice = effect.Limit.Setting is not null || effect.Has(Impact.Worse);
-        if (followsAdvice && advice.ChangesOf(effect.Limit) is [var change, ..])
-        {
-            var least = advice.Config.Specs.For(advice.Version).Support(change.Setting).Min;
-            return change.Number < least ? LimitVerdict.Lower : LimitVerdict.Raise;
         }
 
         // A replica that never recovers is worse than any of the other costs.

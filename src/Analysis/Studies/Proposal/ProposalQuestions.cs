@@ -63,12 +63,15 @@ internal sealed class ProposalQuestions(SweepFindings findings)
             new(failure.Key, question, label, Noun: "", failure, version => ScoreOf(version, failure));
 
         var inFailover = findings.SafetyTest is null ? "" : " in a failover";
+
+        // The map's slide shows one retention, and so has another share.
+        var catchesUp = findings.Config.Specs[VolumeParameters.RetentionBytes] is DrawnSpec ? "catches up, all retentions" : "catches up";
         yield return Scored("Does committed data remain safe?", Measure.Lost.Key, $"lost{inFailover}");
         yield return Scored("Does uncommitted data stay out of committed lineage?", Measure.Leaked.Key, $"leaked{inFailover}");
         yield return Scored("Does recovery complete or stall?", Measure.NotRecovered.Key, "never recovers");
-        yield return Counted("Does the protocol choose catch-up or rebuild?", Measure.CaughtUp, "catches up");
+        yield return Counted("Does the protocol choose catch-up or rebuild?", Measure.CaughtUp, catchesUp);
         yield return Counted("Is the outcome explicit or accidental?", Measure.ByAccident, "rebuilds by accident");
-        yield return Scored(_costs, Measure.WithoutPrimary.Key, "failover: no primary, mean");
+        yield return Scored(_costs, Measure.WithoutPrimary.Key, "mean failover time");
         yield return Scored(_costs, Scorecard.ControlPlaneRow, "control plane down: writes stall");
     }
 

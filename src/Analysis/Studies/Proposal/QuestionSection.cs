@@ -74,9 +74,10 @@ internal static class QuestionSection
     private static string LineOf(SweepFindings findings, ProposalQuestions questions, List<ProtocolVersion> versions)
     {
         var hasRareShare = questions.Rows.Exists(row => versions.Exists(version => row.Of(version).IsOfWholeSweep));
+        var assumesFasterControl = findings.MainVersion.Origin == ProtocolVersion.V2 && ControlPlaneShare.Assumption(findings) is not null;
         string?[] clauses =
         [
-            "The proposal's questions, with equal settings",
+            assumesFasterControl ? "Equal settings, but V2 assumes faster restarts" : "The proposal's questions, with equal settings",
             VersionMeasure.LeavesOutBestEffort(findings) ? "failovers omit best effort" : null,
             versions.Exists(questions.HidesLoss) ? $"*\u00a0{SayOtherLosses(findings, versions.FindAll(questions.HidesLoss))}" : null,
             hasRareShare ? "†\u00a0of the whole sweep" : null,

@@ -104,6 +104,8 @@ internal static class RegionSection
         var outcome = OmitsLaterRebuilds(findings) ? "how the first recovery usually ends" : "the commonest outcome";
         var reading = (map.Source, map.OwnLines.Count) switch
         {
+            (not MapSource.Cluster, _) when PatchedOnSlide(findings, map) is { } share =>
+                $"a patched V1.5 catches up in about {share} {(OmitsLaterRebuilds(findings) ? "of these first recoveries" : "here")}",
             (not MapSource.Cluster, _) => $"colours show {outcome}",
             (_, 0) => $"colours show {outcome} for one typical cluster",
             (_, 1) => "only the white line is this config, and the rest is \"what if\"",
@@ -139,6 +141,21 @@ internal static class RegionSection
         return sentences.OfType<string>();
     }
 
+    /// <summary>How often V1.5 patched catches up in the slide's scenarios. Null unless those are only a part of the sweep.</summary>
+    private static string? PatchedOnSlide(SweepFindings findings, RegionMap map)
+    {
+        var isWhole = map.Source != MapSource.Cluster && IsWhole(findings, map);
+        var hasOneMode = map.Mode is not null || findings.Config.Durability.Modes.Count == 1;
+        if (isWhole || !hasOneMode || findings.Patched is not { } patched || patched.Equals(findings.MainVersion)
+            || map.Sample?.ScenariosWith(map.OnSlide.Retention) is not [_, ..] onSlide)
+        {
+            return null;
+        }
+
+        var ends = findings.Get(new VersionRegions.Endings(new(map.Sample.Config, map.Sample.Scenarios), patched));
+        return NumberText.Percent(onSlide.Average(scenario => ends[scenario].OutcomeKind == OutcomeKind.CaughtUp ? 1.0 : 0));
+    }
+
     /// <summary>For a part of the sweep, its share there. Otherwise the numbers of its row in the answer's table.</summary>
     private static string? SayPatched(SweepFindings findings, RegionMap map)
     {
@@ -149,17 +166,13 @@ internal static class RegionSection
 
         var harms = Harm.In(findings);
         var (stranding, catchingUp) = (harms.Single(harm => harm.Measure == Measure.NotRecovered), harms[^1]);
-        var isWhole = map.Source != MapSource.Cluster && IsWhole(findings, map);
-        var hasOneMode = map.Mode is not null || findings.Config.Durability.Modes.Count == 1;
-        if (!isWhole && hasOneMode && map.Sample?.ScenariosWith(map.OnSlide.Retention) is [_, ..] onSlide)
+        if (PatchedOnSlide(findings, map) is { } share)
         {
-            var ends = findings.Get(new VersionRegions.Endings(new(map.Sample.Config, map.Sample.Scenarios), patched));
-            var share = onSlide.Average(scenario => ends[scenario].OutcomeKind == OutcomeKind.CaughtUp ? 1.0 : 0);
             var streaming = findings.Config.Specs.Streams(patched) ? "streaming, " : "";
-            return $"A patched V1.5 ({streaming}no WAL timer) catches up in about {NumberText.Percent(share)} here. "
-                + $"Overall, it {stranding.SayOf(patched)}.";
+            return $"A patched V1.5 ({streaming}no WAL timer) catches up in about {share} here. Overall, it {stranding.SayOf(patched)}.";
         }
 
+        var isWhole = map.Source != MapSource.Cluster && IsWhole(findings, map);
         var who = isWhole ? "A" : $"Over all {findings.Noun}s, a";
         var beside = $"{findings.MainVersion.Label}: {catchingUp.TextOf(findings.MainVersion)}";
         return $"{who} patched V1.5 {catchingUp.SayOf(patched)} ({beside}), and {stranding.SayOf(patched)}.";

@@ -9,8 +9,12 @@ internal static class ChartPointSection
 
     internal static ReportSection? Of(SweepFindings findings)
     {
+        var curves = CurveLab.Limits.Select(limit => findings.CurveOf(limit)).OfType<LimitCurve>().Select(CurveSection.NumbersOf);
         ChartNumbers?[] charts =
-            [RetentionSection.NumbersOf(findings), ChaseSection.NumbersOf(findings), BreakEvenSection.NumbersOf(findings)];
+        [
+            .. curves, ProgressSection.NumbersWithDeadDisk(findings.Progress), ChaseSection.NumbersOf(findings),
+            .. ChangeSection.NumbersOf(findings),
+        ];
         var points = from chart in charts.OfType<ChartNumbers>()
                      from index in Enumerable.Range(0, chart.Rows[0].Values.Count)
                      from row in chart.Rows

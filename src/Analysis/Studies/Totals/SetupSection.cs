@@ -34,7 +34,7 @@ internal static class SetupSection
         var compared = findings.Deciding?.Scenarios.Count ?? findings.Scenarios;
         var sample = compared < findings.Scenarios ? $"; comparisons use the first {NumberText.Count(compared)}" : "";
         var title = $"We simulated {NumberText.SpokenCount(findings.Scenarios)} {noun}{sample}";
-        var line = $"These ranges are assumptions of the config {config.Name}, with seed {config.Seed}.";
+        var line = $"Assumed ranges, from the config “{config.Name}” with seed {config.Seed}.";
         return ReportSection.Of(Id, new(Id, title, new WordTable([], rows), line)) with
         {
             Remarks = ["Every version gets the same scenarios.", $"{ConfigLock.FileName} in the results folder has every parameter."],
@@ -90,9 +90,9 @@ internal static class SetupSection
     /// <summary>Rates are in bytes, if all entries have one size.</summary>
     internal static string RangeOf(SpaceSpecs specs, ParameterDefinition parameter)
     {
-        if (specs[parameter] is AutoSpec)
+        if (specs[parameter] is AutoSpec auto)
         {
-            return "auto";
+            return auto.Text;
         }
 
         var entryBytes = MapPlan.EntryBytesOf(parameter, specs, []);

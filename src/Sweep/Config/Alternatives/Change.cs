@@ -79,6 +79,14 @@ internal sealed record SettingChange(ParameterDefinition Setting, ParameterSpec 
 
     public override string Canonical => ConfigLock.Write(Spec, Setting.Unit);
 
+    /// <summary>The value as <c>--set</c> takes it.</summary>
+    public string Typed => Spec switch
+    {
+        ConstantSpec => Text,
+        AutoSpec { Unit: null } => AutoSpec.Word,
+        _ => Canonical,
+    };
+
     /// <summary>The value in base units. Only a constant has one.</summary>
     public double Number => ((ConstantSpec)Spec).Value;
 
@@ -101,7 +109,7 @@ internal sealed record SettingChange(ParameterDefinition Setting, ParameterSpec 
     }
 
     /// <summary>As <c>--set</c> takes it, without the section.</summary>
-    public override string ToString() => $"{Key}={(Spec is ConstantSpec ? Text : Canonical)}";
+    public override string ToString() => $"{Key}={Typed}";
 }
 
 /// <summary>Another durability: one mode, or several that scenarios draw from.</summary>

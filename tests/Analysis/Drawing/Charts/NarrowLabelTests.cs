@@ -15,8 +15,9 @@ public sealed class NarrowLabelTests
     {
         const string Label = "rebuild only if faster: 5 min";
         var axis = new ChartAxis(new Axis("time", "time", AxisUnit.Seconds, AxisScale.Linear, 0, 10, 1));
-        var zigzag = CurvePicture.InDeck(axis, axis, Enumerable.Range(0, 11).Select(x => new ChartPoint(x, x % 2 * 10)));
-        AssertShows(zigzag with { Guides = [new(5, DeckStyles.GoodCurve, Label) { LabelStyle = DeckStyles.GoodText }] }, Label);
+        var curve = new Series("", 0, [.. Enumerable.Range(0, 11).Select(x => new ChartPoint(x, x % 2 * 10))]);
+        var zigzag = new CurvePicture(new(axis, axis) { IsLarge = true }, [curve]);
+        AssertShows(zigzag with { Guides = [new(5, DeckStyles.Guide, Label) { LabelStyle = DeckStyles.GoodText }] }, Label);
     }
 
     private static void AssertShows(IPicture picture, string label)

@@ -175,8 +175,8 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
         await opened.UnfoldAsync();
         string[] figures =
         [
-            "regions", "outcomes", "losses", "limits", "boundary-retention", "boundary-break-even", "boundary-examples",
-            "lost-writes", "steps", "cluster-map", "right-choice", "recovery",
+            "regions", "questions", "outcomes", "losses", "boundary-retention", "boundary-replay-time", "boundary-progress", "limits",
+            "boundary-examples", "lost-writes", "steps", "cluster-map", "right-choice", "recovery",
         ];
         foreach (int widthPx in (int[])[1280, 601, 600, 360])
         {

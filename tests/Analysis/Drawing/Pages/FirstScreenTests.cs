@@ -65,8 +65,8 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
         string[] advice = [.. verdict["recommendations"]!.AsArray().GetValues<string>()];
         var safety = remarks.Single(remark => remark.StartsWith("If the primary fails", StringComparison.Ordinal));
         MessageAssert.Names(ReviewTests.Packed(printed), [.. sentences.Append(safety).Select(ReviewTests.Packed)]);
-        MessageAssert.InOrder(await page.InnerTextAsync(".opening"), "What decides this?", advice[1], advice[0]);
-        MessageAssert.Names(advice[0], "The step after V2 as advised: V2 recommended");
+        MessageAssert.InOrder(await page.InnerTextAsync(".opening"), "What decides this?", advice[0], advice[1]);
+        MessageAssert.Names(advice[1], "The step after V2 as advised: V2 recommended");
 
         // Each version has the same numbers in both.
         var rows = await page.Locator($"#{DecidingSection.Id} tbody tr").AllInnerTextsAsync();
@@ -125,7 +125,7 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
         await page.ClickAsync("header summary");
 
         var slides = ReviewTests.PagesOf(await File.ReadAllBytesAsync(Path.Combine(report, "review.pdf")));
-        var titles = await page.Locator($"section.slide:not(#{OutcomeSection.Id})>h2:visible").AllInnerTextsAsync();
+        var titles = await page.Locator($"section.slide:not(#{OutcomeSection.Id}, #{LimitSection.Id})>h2:visible").AllInnerTextsAsync();
         Assert.Equal(slides.Count, titles.Count);
 
         // The page starts with the map, wherever the deck has it.

@@ -33,8 +33,8 @@ public sealed class PastedCommandTests(Browser browser, PastedCommandTests.TwoSw
             [
                 "analyze", "check config.lock.json --out", "check v2-choices.json --protocols", "plot", "replay --at", "replay --scenario",
                 "replay safety-test.json --scenario", "report --across", "report --png", "rules config.lock.json --out",
-                "run config.lock.json --compare", "run config.lock.json --out", "run config.lock.json --protocols",
-                "run config.lock.json --set", "run steps.json --out",
+                "run config.lock.json --out", "run config.lock.json --protocols", "run config.lock.json --set",
+                "run dead-disk-test.json --out", "run steps.json --out",
             ],
             kinds.Select(KindOf).Order(StringComparer.Ordinal));
 

@@ -32,8 +32,8 @@ public sealed class SavedResultsTests : IDisposable
         var findings = ReportTwice("fleet", "--count", "600");
         AssertSaved(
             nameof(LimitEffectStudy), nameof(RowChoice), nameof(NeedlessRebuilds), "TestTrials", "Tracing", "Endings", nameof(Experiment),
-            "ChoiceTracing");
-        Assert.NotNull(findings.RetentionCurve);
+            "ChoiceTracing", nameof(CurveStudy));
+        Assert.NotNull(findings.CurveOf(V2Limit.Retention));
         Assert.NotNull(findings.Safety.Loss!.Counts);
 
         var page = File.ReadAllText(_folder["out/report/index.html"]);

@@ -11,6 +11,7 @@ public sealed class TallyTests
     {
         var fields = typeof(Measure).GetFields(BindingFlags.Static | BindingFlags.NonPublic);
         var all = fields.Select(field => field.GetValue(null)).OfType<Measure>().ToList();
+        all.AddRange(Measure.AllOut.Scenarios, Measure.AllOut.Lost);
 
         Assert.Superset(Measure.Named.Concat(Measure.OfVerdict).Concat(Measure.OfReport).ToHashSet(), all.ToHashSet());
         Assert.Distinct(all.Select(measure => measure.Heading));

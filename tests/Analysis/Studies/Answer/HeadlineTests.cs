@@ -70,7 +70,7 @@ public sealed class HeadlineTests
 
         Assert.NotEqual(Time(sweep.Outcomes), Time(advised));
         MessageAssert.InOrder(
-            sweep.Words, "build V2 recommended", Time(recommended), Wal(recommended), "V2 as advised", Time(advised), Wal(advised));
+            sweep.Words, "advised: V2 recommended", Time(recommended), Wal(recommended), "V2 as advised", Time(advised), Wal(advised));
     }
 
     /// <summary>A second replica is away for part of the outage, so whether writes stall near the edge is a matter of chance.</summary>

@@ -30,18 +30,18 @@ public sealed class ListedValuesAnswerTests
         Assert.Equal("V2 (averaged over the sweep's retention values)", MixedChoices.BaselineOf(config, ProtocolVersion.V2));
     }
 
-    /// <summary>The outages miss up to 14 GiB, and a copy takes 26 min.</summary>
+    /// <summary>The outages miss up to 14 GiB, and a copy takes 26 min. No size that fits the smallest device is enough.</summary>
     [Theory]
     [Heavy]
     [InlineData("""{ "choice": ["8GiB", "80GiB"] }""", "--compare wal_capacity_bytes.")]
-    [InlineData("""{ "uniform": ["8GiB", "80GiB"] }""", "V2 with 7 GiB")]
-    public void The_advised_retention_fits_the_smallest_device(string devices, params string[] facts)
+    [InlineData("""{ "uniform": ["8GiB", "80GiB"] }""", "V2 as advised")]
+    public void The_advised_retention_fits_every_device(string devices, params string[] facts)
     {
         using var sweep = Sweep($$"""
             "protocols": ["v1_5", "v2"], "weather": { "outage": { "uniform": ["1min", "1h"] } },
             "parameters": { "write_rate": "1k/s", "catchup_rate": "90k/s", "volume_bytes": "300GiB", "wal_capacity_bytes": {{devices}} }
             """);
-        Assert.Equal("retention_bytes=7GiB", (string?)Assert.Single(sweep.Json["advised"]!.AsArray()));
+        Assert.Equal("retention_bytes=auto", (string?)Assert.Single(sweep.Json["advised"]!.AsArray()));
         MessageAssert.InOrder(sweep.Text, facts);
     }
 
@@ -53,7 +53,7 @@ public sealed class ListedValuesAnswerTests
         var screens = Enumerable.Range(60, 75).Select(width => (width, new TerminalAnswer(sweep.Opening, width, true).Lines("walsweep")));
         foreach (var (width, lines) in screens)
         {
-            Assert.Matches(@"(?s)retention\s.*64\sMiB.*16\sGiB.*V2 with \d+\sGiB.*To try the advice", string.Join('\n', lines));
+            Assert.Matches(@"(?s)retention\s.*64\sMiB.*16\sGiB.*V2 as advised.*To try the advice", string.Join('\n', lines));
             Assert.All(lines, line => Assert.InRange(line.Length, 0, width));
         }
     }

@@ -188,7 +188,7 @@ public sealed partial class OpeningTests
         var sections = ReportSections.Build(Findings(["v2"], [_caughtUp]).WithAllStudies());
         Assert.Equal(
             [
-                "deciding", "regions", "questions", "outcomes", "losses", "v2-boundaries", "boundary-retention", "build", "setup",
+                "deciding", "regions", "questions", "outcomes", "losses", "v2-boundaries", "build", "setup",
                 "promises", "cluster", "right-choice", "rare", "recovery-times", "summary", "causes", "safety-test", "v2-chart-points",
                 "reproduce",
             ],

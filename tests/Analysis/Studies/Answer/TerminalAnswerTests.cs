@@ -8,7 +8,7 @@ namespace WalSweep.Tests.Analysis.Studies;
 public sealed class TerminalAnswerTests
 {
     [Fact]
-    public void The_first_sweep_answers_with_a_headline_a_map_six_rows_and_three_lines()
+    public void The_first_sweep_answers_with_a_headline_a_map_six_rows_and_five_lines()
     {
         using var folder = new TemporaryFolder();
         var (output, errors) = TestCli.Expect(ExitCode.Done, "run", "regions", "--count", "6000", "--out", folder["out"], "--no-slides");
@@ -22,13 +22,15 @@ public sealed class TerminalAnswerTests
         MessageAssert.Fits("V1.5 never recovers in 11 % of outages. V2 always recovers, and so does a patched V1.5.", headline[0]);
         MessageAssert.Fits("V2 needs no rebuild in 4… %, and V1.5 in 3… %.", headline[1]);
         Assert.Matches("^retention 64 MiB to 16 GiB +no rebuild +never recovers +stalls over 1 min +p99 recovery +peak WAL$", table[0]);
-        var labels = table.Skip(1).Select(row => Regex.Replace(row.Split("   ")[0], @"\d+ GiB", "N"));
-        Assert.Equal(["V1", "V1.5", "V1.5 patched", "V2", "V2 with N", "V2 recommended"], labels);
+        var labels = table.Skip(1).Select(row => row.Split("   ")[0]);
+        Assert.Equal(["V1", "V1.5", "V1.5 patched", "V2", "V2 as advised", "V2 recommended"], labels);
         Assert.All(table, row => Assert.Equal(table[0].Length, row.Length));
-        Assert.Equal(3, below.Length);
-        MessageAssert.Fits("More retention helps both: with … GiB, V1.5 patched needs no rebuild in …", below[0]);
-        Assert.Equal("If the primary fails too, V1 and V1.5 can lose acknowledged writes. V2 can only if a disk dies.", below[1]);
-        MessageAssert.Fits("To try the advice: walsweep run … --set retention_bytes=…GiB…", below[2]);
+        Assert.Equal(5, below.Length);
+        Assert.Equal("The advice for V2 is retention_bytes=auto no_progress_rounds=none.", below[0]);
+        MessageAssert.Fits("The progress check saves no time, and leaves too few copies in … of dead-disk tests.", below[1]);
+        MessageAssert.Fits("The same advice helps V1.5 patched too: \"no rebuild\" rises from 4… to …", below[2]);
+        Assert.Equal("If the primary fails too, V1 and V1.5 can lose acknowledged writes. V2 can only if a disk dies.", below[3]);
+        MessageAssert.Fits("To try the advice: walsweep run … --set retention_bytes=auto …", below[4]);
     }
 
     /// <summary>With one outage there is no map over the write rate, and nothing else would show that writes outrun the replay.</summary>
@@ -55,7 +57,7 @@ public sealed class TerminalAnswerTests
     public void What_is_said_of_V1_5_patched_holds_in_a_sweep_of_it()
     {
         using var sweep = new JudgedSweep("boundaries", "--count", "4000", "--protocols", "v1_5,v2");
-        var advice = (string)Assert.Single(sweep.Json["advised"]!.AsArray())!;
+        string[] advice = [.. sweep.Json["advised"]!.AsArray().GetValues<string>()];
         var asConfigured = RowsOf("boundaries", "4000", "v1_5_patched");
         var asAdvised = RowsOf("boundaries", "4000", "v1_5_patched", advice);
 
@@ -63,7 +65,7 @@ public sealed class TerminalAnswerTests
         Assert.InRange(stranded, 0.0001, 0.002);
         MessageAssert.Names(
             sweep.Text, $"and a patched V1.5 in {NumberText.RarePercent(stranded).Replace('\u00a0', ' ')}.",
-            $"V1.5 patched needs no rebuild in {NoRebuildIn(asAdvised)}");
+            $"helps V1.5 patched too: \"no rebuild\" rises from {NoRebuildIn(asConfigured)} to {NoRebuildIn(asAdvised)}.");
         Assert.NotEqual(NoRebuildIn(asConfigured), NoRebuildIn(asAdvised));
     }
 
@@ -151,7 +153,7 @@ public sealed class TerminalAnswerTests
         var labels = DecidingSection.Of(sweep.Findings).Tables[0].Rows.Select(row => row.Cells[0].Lines!.Single()).ToList();
 
         Assert.Equal(["V1", "V1.5", "V1.5 patched", "V2", "V2 recommended"], labels.Where(label => label[0] != ' '));
-        Assert.Single(labels, label => Regex.IsMatch(label, @"^  retention_bytes=\d+GiB \(our\sadvice\)$"));
+        Assert.Single(labels, label => Regex.IsMatch(label, @"^  retention_bytes=auto no_progress_rounds=none \(our\sadvice\)$"));
     }
 
     private static List<Dictionary<string, string>> RowsOf(string config, string count, string version, params string[] changes)

@@ -27,8 +27,8 @@ public sealed class NextStepTests
         Assert.Equal(WithoutPrimaryS(changed), step.OfDeadDisks.After[Measure.WithoutPrimary], tolerance: 1e-3);
 
         var slide = ChangeSection.Of(findings)!.Slide!;
-        Assert.Equal("gain over V2 as advised", ((WordTable)slide.Picture).Headings[1]);
-        Assert.Equal("The last two rarely matter: in none of 1,500 failovers.", slide.Line);
+        Assert.Equal("gain over tuned V2", ((WordTable)slide.Picture).Headings[1]);
+        Assert.Equal("The last two matter only for such disk losses: none in 1,500 failovers.", slide.Line);
         MessageAssert.Fits("The step after V2 as advised: V2 recommended, which is …", findings.Recommendation!.Text);
     }
 

@@ -77,6 +77,6 @@ public sealed class CheapCopyTests
             "weather": { "outage": { "log_uniform": ["1s", "1h"] } }
             """, "\"v2\"");
 
-        Assert.Matches("^retention_bytes=(512MiB|1GiB)$", sweep.Advice);
+        Assert.Equal("retention_bytes=815MiB", sweep.Advice);
     }
 }

@@ -79,16 +79,16 @@ public sealed class DecidingTableTests
         MessageAssert.InOrder(sweep.Answer, "No change that we tried clearly helps V2 without doing harm.");
     }
 
-    /// <summary>A copy takes 102 s. Replaying 14 GiB takes minutes, but a few GiB take no longer than the copy.</summary>
+    /// <summary>A copy takes 102 s. Replaying 14 GiB takes minutes, and how much is worth replaying grows with the rates.</summary>
     [Fact]
-    public void If_a_large_retention_recovers_more_slowly_a_smaller_one_is_advised()
+    public void If_a_large_retention_recovers_more_slowly_the_rule_is_advised()
     {
         var sweep = DecidedSweep.Of("""
             "parameters": { "write_rate": { "log_uniform": ["100/s", "20k/s"] }, "volume_bytes": "20GiB", "rebuild_rate": "200MiB/s" },
             "weather": { "outage": { "log_uniform": ["1s", "1h"] } }
             """, _v2);
 
-        Assert.Matches(@"\n> retention_bytes=[2-5](\.\d)?GiB [78]\d % none none [\d.]+ (s|min) \d", sweep.Text);
+        Assert.Matches(@"\n> retention_bytes=auto [78]\d % none none [\d.]+ (s|min) \d", sweep.Text);
     }
 
     /// <summary>Both replicas drop out together, so a quorum saves the writes but stalls them.</summary>

@@ -22,19 +22,24 @@ public sealed class OneSampleTests
     {
         var config = ConfigReader.Load(Golden.PathOf("configs/boundaries.json")).EndingAt(17_000);
         var findings = TestReport.Of(config, config.Count, new SimulatedFindings(config, (int)config.Count).Findings.Counts).Findings;
-        var (table, curve, steps) = (findings.Deciding!, findings.RetentionCurve!, findings.Get(new StepStudy(findings))!.Table);
+        var (table, steps) = (findings.Deciding!, findings.Get(new StepStudy(findings))!.Table);
+        var curves = Array.ConvertAll(CurveLab.Limits, limit => findings.CurveOf(limit)!);
         long[] sizes =
         [
-            .. table.Rows.Select(row => row.Result.Scenarios), .. curve.Points.Select(point => point.Scenarios),
+            .. table.Rows.Select(row => row.Result.Scenarios), .. curves.Select(curve => curve.Scenarios),
             .. steps.Rows.SelectMany(row => new long[] { row.Results.AsSwept.Scenarios, row.Results.InFailovers.Scenarios }),
             .. findings.LimitEffects.Select(effect => effect.Studied), findings.SafetyTest!.Config.Count,
-            findings.BreakEven!.Scenarios, findings.RegionMap!.Sample!.Scenarios,
+            findings.Progress!.WithDeadDisk!.Scenarios, findings.RegionMap!.Sample!.Scenarios,
         ];
         Assert.Equal([16_384], sizes.Distinct());
 
         Assert.Same(table.ResultOf(ProtocolVersion.V15), steps.Start.Results.AsSwept);
         Assert.Same(table.ResultOf(ProtocolVersion.V2Recommended), findings.Choices!.Results.AsSwept);
-        Assert.Same(table.Advice!.Result.Totals, curve.Points.Single(point => point.At == curve.Value).Totals);
+        var advice = table.Advice!;
+        foreach (var measure in LimitCurve.Measures.Intersect(Measure.OfReport))
+        {
+            Assert.All(curves, curve => Assert.Equal(advice.Result.TextOf(measure), curve.In(advice.Changes).Result.TextOf(measure)));
+        }
     }
 
     /// <summary>Only outages of over a minute stall writes here. They are about one in 200, and the small sample has none.</summary>

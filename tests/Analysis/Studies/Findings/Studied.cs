@@ -11,7 +11,7 @@ internal static class Studied
     /// <summary>Findings in which the long studies have no result, until a test asks for them.</summary>
     public static SweepFindings CountsOnly(this SweepFindings findings) => findings
         .Given<SafetyTestStudy>(null).Given<WriteStopStudy>(null).Given<SafetyStudy>(new SafetyCase()).Given<LagLimitStudy>(null)
-        .Given<DecidingStudy>(null).Given<FirstMap>(null).Given<AdvisedLimitsStudy>(null).Given<RetentionStudy>(null)
+        .Given<DecidingStudy>(null).Given<FirstMap>(null).Given<AdvisedLimitsStudy>(null).Given<AdvisedCurvesStudy>(null)
         .Given<ChoiceStudy>(null);
 
     /// <summary>The same counts, but this stands in for the result of a study.</summary>
@@ -32,7 +32,7 @@ internal static class Studied
         findings.WithSafetyTest().With<SafetyStudy>().With<LagLimitStudy>();
 
     public static SweepFindings WithLimits(this SweepFindings findings) =>
-        findings.WithSafetyTest().With<AdvisedLimitsStudy>().With<RetentionStudy>();
+        findings.WithSafetyTest().With<AdvisedLimitsStudy>().With<AdvisedCurvesStudy>();
 
     public static SweepFindings WithChoices(this SweepFindings findings) => findings.WithSafety().WithChoicesForItsSafety();
 

@@ -2,7 +2,7 @@ using WalSweep.Tests.Slides;
 
 namespace WalSweep.Tests.Analysis.Studies;
 
-/// <summary>The slide of the limits has the numbers and verdicts of limits.csv, and the first slide answers with them.</summary>
+/// <summary>The table of the limits has the numbers and verdicts of limits.csv.</summary>
 [Heavy]
 public sealed class LimitSlideTests
 {
@@ -50,15 +50,15 @@ public sealed class LimitSlideTests
     }
 
     [Fact]
-    public void Both_titles_give_the_verdicts()
+    public void The_title_gives_the_verdicts()
     {
         var findings = _boundaries.Value;
         var advised = Plain(LimitText.ValueOf(findings.Limits!.SettingChanges.Single(change => change.Setting.Key == _limits[0])));
         string Signs(int column) => string.Join(' ', TableOf(findings).Lines[4..].Select(line => line.Cells[column].Rank));
-        Assert.Equal(["raise", "keep", "keep"], _limits.Select(limit => FileOf(findings)[limit]["advice"]));
+        Assert.Equal(["raise", "keep", "raise"], _limits.Select(limit => FileOf(findings)[limit]["advice"]));
         Assert.Equal(("Between Worst Between Best Worst", "Best Best Between Best Best"), (Signs(0), Signs(2)));
         Assert.Equal(
-            $"V2's limits: set the retention to {advised}; keep the rule for a full device and the abort of slow replays",
+            $"V2's limits: set the retention to {advised}; relax the abort of slow replays; keep the rule for a full device",
             Plain(LimitSection.Of(findings).Heading));
     }
 

@@ -81,17 +81,17 @@ public sealed class OneNumberTests : IDisposable
         AssertIn([Page()], "of 16,384");
     }
 
-    /// <summary>The advised retention is none of the listed ones.</summary>
     [Fact]
     [Heavy]
     public void Every_output_advises_the_same_retention()
     {
-        var terminal = Run("regions", "--count", "2000", "--no-slides");
+        var terminal = Run("my-cluster", "--count", "2000", "--no-slides");
         var retention = Assert.Single(Advised()).Split('=')[1];
 
         Assert.Equal("raise", Table("limits").Single(limit => limit["limit"] == "retention_bytes")["advice"]);
         AssertIn([terminal, Page()], $"retention_bytes={retention}");
-        AssertIn([Page()], $"With {retention} of retention");
+        AssertIn([Page()], $"A retention of {retention} is enough");
+        AssertIn([Page()], $"beyond {retention} of missed WAL");
     }
 
     private List<string> Advised() =>

@@ -17,7 +17,7 @@ public sealed class ReproduceSectionTests
         Expect(ExitCode.Done, "run", ConfigFiles.Stormy(folder, 2000), "--out", folder["out"]);
         string[] figures =
             [.. Directory.GetFiles(Path.Combine(folder["out"], "report"), "*.svg").Select(path => Path.GetFileNameWithoutExtension(path)!)];
-        Assert.Equal(12, figures.Length);
+        Assert.Equal(14, figures.Length);
         Assert.All(
             TestSample.Cases(figures, figure => figure is "regions"),
             figure => AssertGives(folder["out"], $"{figure}.svg", "report", folder["out"], "--figure", figure));
@@ -53,8 +53,7 @@ public sealed class ReproduceSectionTests
         Assert.Contains("not with --figure", Expect(ExitCode.Usage, "report", folder["out"], "--figure", "regions", "--png").Errors,
             StringComparison.Ordinal);
         Expect(ExitCode.Done, "run", ConfigFiles.Calm(folder, 50), "--protocols", "v2_3", "--out", folder["calm"], "--no-report");
-        Assert.Contains(
-            "has no figures", Expect(ExitCode.Usage, "report", folder["calm"], "--figure", "regions").Errors, StringComparison.Ordinal);
+        MessageAssert.Names(Expect(ExitCode.Usage, "report", folder["calm"], "--figure", "regions").Errors, "expected one of losses,");
     }
 
     [Fact]

@@ -25,7 +25,7 @@ public sealed class HeadlinePairTests
         $"{_onlyV2CatchesUp} A patched V1.5 needs no rebuild in 100 %.")]
     [InlineData(
         """ "volume_bytes": "2TiB", "rebuild_tail": "held" """, """ "outage": "1min" """,
-        $"V2 never recovers in 100 % of outages. V1.5 always recovers. {_neitherCatchesUp}", "build V2 recommended")]
+        $"V2 never recovers in 100 % of outages. V1.5 always recovers. {_neitherCatchesUp}", "advised: V2 recommended")]
     [NightlyData(
         """ "extent_fraction": 0.5 """, """ "outage": "8s", "payload_loss_probability": 1, "payload_loss_delay": "7s" """,
         "V1.5 needs no rebuild in 100 % of outages, and V2 in 0 %.")]

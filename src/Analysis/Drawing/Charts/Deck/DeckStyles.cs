@@ -11,7 +11,7 @@ internal static class DeckStyles
     internal const string CatchesUp = "deck-blue", Rebuilds = "deck-sand", Harm = "deck-red", Good = Theme.Better, Blue = "deck-blue-text";
     internal const string LightHarm = "deck-light-red";
     internal const string OnDark = "deck-on-dark", OnLight = "deck-on-light";
-    internal const string Curve = "deck-curve", GoodCurve = "deck-good-curve", Dot = "deck-dot";
+    internal const string TooSoon = "deck-too-soon", TooLong = "deck-too-long", Guide = "deck-guide", Dot = "deck-dot";
     internal const string Edge = "deck-edge", Mark = "deck-mark", MarkGround = "deck-mark-ground";
     internal const string DashedEdge = "deck-dashed-edge", DottedEdge = "deck-dotted-edge", LongDashedEdge = "deck-long-dashed-edge";
     internal const string Tick = "deck-tick", Cross = "deck-cross", BestGround = "deck-best", WorstGround = "deck-worst";
@@ -21,8 +21,6 @@ internal static class DeckStyles
     internal static TextStyle Strong { get; } = Plain with { Name = "deck-strong", IsBold = true };
 
     internal static TextStyle Muted => Plain.In(Theme.Muted);
-
-    internal static TextStyle BlueText => Strong.In(Blue);
 
     internal static TextStyle HarmText => Strong.In("deck-red-text");
 
@@ -38,8 +36,9 @@ internal static class DeckStyles
         .ws .{{OnDark}}{fill:{{Palette.Black(isDark: true)}}}
         .ws .{{OnLight}}{fill:{{Palette.Black(isDark: false)}}}
         .ws .{{Dot}}{fill:{{Palette.Ink(isDark)}}}
-        .ws .{{Curve}}{fill:none;stroke:{{Palette.BlueLine(isDark)}};stroke-width:3.5px;stroke-linejoin:round}
-        .ws .{{GoodCurve}}{fill:none;stroke:{{Palette.GreenLine(isDark)}};stroke-width:3.5px}
+        .ws .{{TooSoon}}{fill:{{(isDark ? Palette.VermillionText(isDark) : OutcomeColours.RebuiltTooSoon)}}}
+        .ws .{{TooLong}}{fill:{{(isDark ? Palette.PurpleLine(isDark) : OutcomeColours.ReplayedTooLong)}}}
+        .ws .{{Guide}}{fill:none;stroke:{{Palette.Muted(isDark)}};stroke-width:1.5px;stroke-dasharray:6 4}
         .ws .{{Tick}}{fill:none;stroke:{{Palette.GreenLine(isDark)}};stroke-width:2px}
         .ws .{{Cross}}{fill:none;stroke:{{(isDark ? Palette.VermillionText(isDark) : OutcomeColours.Harm)}};stroke-width:2px}
         .ws .{{BestGround}}{fill:{{Theme.OnGround(Palette.GreenLine(isDark), 18, isDark)}}}

@@ -9,12 +9,10 @@ namespace WalSweep.Tests.Analysis.Studies;
 public sealed class ChartPointTests
 {
     private const int _count = 4_096;
-    private const string _choices = "retention=break_even convergence=break_even rebuild_grant=live_copy promotion=established";
 
     private static readonly string[] _inputs =
     [
-        "backlog_entries", "volume_bytes", "write_rate_per_s", "catchup_rate_per_s", "rebuild_rate_bytes_per_s", "wal_capacity_bytes",
-        "retention_bytes", "worst_recovery_s", "rebuilds",
+        "write_rate_per_s", "catchup_rate_per_s", "worst_recovery_s", "rebuilds", "exposed_s",
     ];
 
     [Fact]
@@ -24,16 +22,19 @@ public sealed class ChartPointTests
         using var folder = new TemporaryFolder();
         TestCli.Expect(ExitCode.Done, "run", "boundaries", "--count", $"{_count}", "--no-slides", "--out", folder.Path);
         var charts = StoredRows.OfCsv(File.ReadAllText(folder["report/v2-chart-points.csv"])).ToLookup(point => point["chart"]);
-        Assert.Equal(["retention_bytes", "chase", "break_even"], charts.Select(chart => chart.Key));
-        Assert.All(charts["retention_bytes"].GroupBy(one => one["line"]), line => CheckValues([.. line]));
+        string[] curves = ["retention_bytes", "reservation_ttl", "no_progress_rounds"];
+        string[] others = ["no_progress_rounds_dead_disk", "chase", "next_step", "next_step_failovers"];
+        Assert.Equal([.. curves, .. others], charts.Select(chart => chart.Key));
+        Assert.All(curves, curve => CheckValues([.. charts[curve]]));
+        CheckDeadDisk([.. charts["no_progress_rounds_dead_disk"]], folder["report/dead-disk-test.json"]);
         CheckChase([.. charts["chase"]]);
-        CheckBreakEven([.. charts["break_even"]]);
     }
 
     /// <summary>NaN if the row does not count.</summary>
     internal static double ValueOf(string measure, Row row) => measure switch
     {
         "losses" => Math.Sign(row.Number("lost_entries")),
+        "too_few_copies" => Math.Sign(row.Number("exposed_s")),
         "not_recovered" => row["ended"] == "completed" ? 0 : 1,
         "caught_up" => row["ended"] == "completed" && row["path"] is "catchup" or "no_gap" ? 1 : 0,
         "no_rebuild" => row["ended"] == "completed" && row["rebuilds"] == "0" ? 1 : 0,
@@ -62,15 +63,28 @@ public sealed class ChartPointTests
         Assert.True(Math.Abs(point.Number("value") - mean) <= step / 2, $"{string.Join(' ', point.Values)}: the rows give {mean}");
     }
 
+    /// <summary>CurveRecountTests tells the two kinds of late apart, which takes each scenario's value.</summary>
     private static void CheckValues(List<Row> points)
     {
-        var setting = ParameterSpace.Find(points[0]["chart"])!;
-        string DesignOf(Row point) => $"{point["changes"]} {setting.Key}={Units.Format(point.Number("x"), setting.Unit)}";
+        static string DesignOf(Row point) =>
+            $"{point["changes"]} {point["chart"]}={point["line"].Replace(" ", "", StringComparison.Ordinal)}";
+        static double TimeS(Row row) => double.MinNumber(ValueOf("recovered_s_mean", row), double.PositiveInfinity);
         var rows = Run(points.Select(DesignOf));
-        foreach (var point in points)
+        double Late(Row row, int scenario) => TimeS(row) > (1.1 * rows.Values.Min(all => TimeS(all[scenario]))) + 2 ? 1 : 0;
+        foreach (var point in points.Where(one => one["measure"] is not ("rebuilt_too_soon" or "replayed_too_long")))
         {
-            Check(point, rows[DesignOf(point)].Take((int)point.Number("scenarios")).Select(row => ValueOf(point["measure"], row)));
+            var own = rows[DesignOf(point)];
+            Check(point, point["measure"] == "late" ? own.Select(Late) : own.Select(row => ValueOf(point["measure"], row)));
         }
+    }
+
+    private static void CheckDeadDisk(List<Row> points, string config)
+    {
+        var rows = RowsOf(config, ["rows=all"], _inputs).ToLookup(row => row["protocol"] == "with_check" ? "2" : "none");
+        var harms = points.FindAll(point => rows.Contains(point["line"]) && point["measure"] is "losses" or "too_few_copies");
+        Assert.Equal(4, harms.Count);
+        Assert.Contains(harms, point => point.Number("value") > 0);
+        Assert.All(harms, point => Check(point, rows[point["line"]].Select(row => ValueOf(point["measure"], row))));
     }
 
     private static void CheckChase(List<Row> points)
@@ -90,22 +104,6 @@ public sealed class ChartPointTests
         }
     }
 
-    private static void CheckBreakEven(List<Row> points)
-    {
-        const string Fixed = "rebuild_tail=streamed rebuild_target=beside promotion=established max_rounds=none reservation_ttl=none";
-        static string DesignOf(Row point) => point["line"] == "retention_bytes"
-            ? $"{point["changes"]} {Fixed} retention_bytes={point["x"]}B"
-            : $"{point["changes"]} {_choices} break_even_factor={point["x"]}";
-        var rows = Run(points.Select(DesignOf));
-        var recovered = Enumerable.Range(0, _count).Where(at => rows.Values.All(all => all[at]["ended"] == "completed"));
-        var compared = recovered.Take((int)points[0].Number("scenarios")).ToList();
-        foreach (var point in points)
-        {
-            var column = point["measure"] == "compared_s_mean" ? "worst_recovery_s" : point["measure"][..^"_mean".Length];
-            Check(point, compared.Select(at => rows[DesignOf(point)][at]).Select(row => row[column] == "NULL" ? 0 : row.Number(column)));
-        }
-    }
-
     /// <summary>The rows of each design: a version's name, or changes as key=value. These apply to V2, or to "of".</summary>
     private static Dictionary<string, List<Row>> Run(IEnumerable<string> designs)
     {
@@ -117,7 +115,7 @@ public sealed class ChartPointTests
             {
                 var key = Rule.Find(change[0]) is null ? "parameters" : "rules";
                 var section = change[0] == "of" ? variant : variant[key] ??= new JsonObject();
-                section[change[0]] = change[0] == "break_even_factor" || change[1][0] == '{' ? JsonNode.Parse(change[1]) : change[1];
+                section[change[0]] = change[1][0] == '{' ? JsonNode.Parse(change[1]) : change[1];
             }
 
             return variant;
