@@ -46,7 +46,7 @@ public sealed class PngPicturesTests : IDisposable
         string[] changed =
         [
             "boundary-progress.png", "boundary-replay-time.png", "boundary-retention.png", "limits.png", "losses.png", "outcomes.png",
-            "questions.png", "recovery.png", "regions.png", "right-choice.png", "steps.png",
+            "questions.png", "recovery.png", "regions.png", "steps.png",
         ];
         string[] unchanged = [.. all.Except([.. slides, .. changed])];
         Expect(ExitCode.Done, "report", _folder["out"]);

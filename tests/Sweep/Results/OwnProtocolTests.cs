@@ -166,7 +166,7 @@ public sealed class OwnProtocolTests
         Assert.Contains(sweep.Findings, finding => finding.Contains(_label, StringComparison.Ordinal));
         string page = sweep.ReportPath;
         var reportFolder = Path.GetDirectoryName(page)!;
-        string[] ofTheTable = ["deciding.csv", "outcomes.svg", "losses.csv", "losses.svg"];
+        string[] ofTheTable = ["deciding.csv", "outcomes.svg", "losses.csv", "losses.svg", "v2-chart-points.csv"];
         Dictionary<string, string> FromCounts() => TemporaryFolder.HashesOf(reportFolder)
             .Where(file => Path.GetExtension(file.Key) is ".csv" or ".svg" && !ofTheTable.Contains(file.Key))
             .Where(file => file.Key is not ("cluster-map.svg" or "lost-writes.svg" or "regions.svg" or "scorecard.csv"))

@@ -76,7 +76,7 @@ internal sealed class RetentionSection
     private LatePicture Picture()
     {
         var sizes = new CurvePanel(_gapBytes is null ? "one fixed size for all" : "", _curve.Numbers, point => point.Number!.Value);
-        var byRule = new CurvePanel("around each cluster's break-even", _curve.Multiples, point => point.Multiple!.Value)
+        var byRule = new CurvePanel("each cluster's break-even", _curve.Multiples, point => point.Multiple!.Value)
         {
             LabelOf = point => point.Multiple == 1 ? "break-even" : $"{CurveWords.FactorOf(point)}\u00a0×",
         };
