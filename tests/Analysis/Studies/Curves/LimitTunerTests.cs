@@ -1,5 +1,3 @@
-using WalSweep.Tests.Sweep.Config;
-
 namespace WalSweep.Tests.Analysis.Studies;
 
 /// <summary>The values that the curves choose are those of the answer's table.</summary>
