@@ -41,13 +41,13 @@ public sealed class PublishedClaimsTests
     private static Variant KeepingWal => OpenChoices.KeepingWal(ProtocolVersion.V2Recommended);
 
     [Fact]
-    public void The_published_deck_has_nine_slides_and_ends_with_what_to_build()
+    public void The_published_deck_has_ten_slides_and_begins_with_what_to_build()
     {
         using var deck = PdfDocument.Open(Golden.PathOf("results/published/review.pdf"));
-        Assert.Equal(9, deck.NumberOfPages);
-        MessageAssert.Names(deck.GetPage(1).Text, "250 million");
-        MessageAssert.Names(deck.GetPage(4).Text, "V2 had too few");
-        MessageAssert.Names(deck.GetPage(9).Text, "Build V2 with three changes");
+        Assert.Equal(10, deck.NumberOfPages);
+        MessageAssert.Names(deck.GetPage(1).Text, "Build V2, with two rules");
+        MessageAssert.Names(deck.GetPage(7).Text, "leaves too few copies");
+        MessageAssert.Names(deck.GetPage(10).Text, "250 million");
     }
 
     [Fact]
