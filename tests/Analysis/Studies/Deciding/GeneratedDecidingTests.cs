@@ -85,7 +85,10 @@ public sealed class GeneratedDecidingTests
         // Rebuilds come last. They are no harm if they are faster than the replays that they replace.
         var rebuildsNoMore = after.Harms[^1] <= before.Harms[^1] + ToleranceOfRebuilds(before.Harms[^1], after.Harms[^1]);
         Assert.True(rebuildsNoMore || after.MeanRecoveryS < before.MeanRecoveryS, text);
-        Assert.True(isFaster || before.Harms.Zip(after.Harms).Any(harm => harm.Second < harm.First), text);
+
+        // Advice from a curve promises fewer late recoveries, which need not be the slowest ones.
+        var isSooner = advice.Tuning?.LessLate is not null && after.MeanRecoveryS < before.MeanRecoveryS;
+        Assert.True(isFaster || isSooner || before.Harms.Zip(after.Harms).Any(harm => harm.Second < harm.First), text);
     }
 
     /// <summary>The advice has the smallest retention that adds no rebuilds in its sample. Allow two standard errors of it.</summary>
