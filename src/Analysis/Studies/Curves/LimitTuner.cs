@@ -63,7 +63,10 @@ internal sealed class LimitTuner(CurveLab curves, List<Change> searched)
         return Choose(curve, present, [curve.In(present.Changes), curve.Auto, .. curve.Multiples.Where(point => point.Multiple >= 1)]);
     }
 
-    /// <summary>The present value, or else the smallest size that fits every device, or else the rule.</summary>
+    /// <summary>
+    /// The present value, or else the smallest size that fits every device, or else the rule. The search's size lies between the curve's
+    /// own, so it gets a point only if one size will do at all.
+    /// </summary>
     private TunedLimits WithRetention(TunedLimits present)
     {
         if (!curves.CanVary(V2Limit.Retention))
@@ -71,6 +74,13 @@ internal sealed class LimitTuner(CurveLab curves, List<Change> searched)
             return present;
         }
 
+        var unsearched = ChooseRetention(present.Without(RetentionBytes));
+        var needsRule = unsearched.Changes.Exists(change => change is SettingChange { Spec: AutoSpec } && change.Sets(RetentionBytes));
+        return needsRule ? unsearched : ChooseRetention(present);
+    }
+
+    private TunedLimits ChooseRetention(TunedLimits present)
+    {
         var curve = curves.Of(V2Limit.Retention, present.Changes);
         var fittingBytes = AutoRule.MostOfDevice * curves.Specs.Support(WalCapacityBytes).Min;
         var fitting = curve.Numbers.Where(point => point.Number <= fittingBytes);

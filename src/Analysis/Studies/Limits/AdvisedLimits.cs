@@ -60,7 +60,8 @@ internal sealed record AdvisedCurvesStudy(SweepConfig Sweep) : IStudy<AdvisedCur
         var curves = new CurveLab(lab.Get(new SampleStudy(Sweep)), limits.Version, lab);
         List<Change> advice = [.. limits.SettingChanges];
         var progress = curves.CanVary(V2Limit.Progress) ? curves.ProgressWith(advice) : null;
-        return new([.. CurveLab.Limits.Where(curves.CanVary).Select(limit => curves.Of(limit, advice))], progress);
+        LimitCurve CurveOf(V2Limit limit) => limit == V2Limit.Progress ? progress!.Curve : curves.Of(limit, advice);
+        return new([.. CurveLab.Limits.Where(curves.CanVary).Select(CurveOf)], progress);
     }
 }
 

@@ -67,6 +67,25 @@ public sealed class LimitTunerTests
     }
 
     [Fact]
+    public void The_slides_show_the_very_curves_that_chose_the_rule()
+    {
+        var (config, lab) = (ConfigOf("regions"), new Lab(default));
+        Assert.Equal(_twoRules, string.Join(' ', lab.Get(new TableStudy(config))!.Advice!.Changes));
+        var simulated = lab.Progress.Simulated;
+        Assert.Equal(CurveLab.Limits, lab.Get(new AdvisedCurvesStudy(config)).Curves.Select(curve => curve.Limit));
+        Assert.Equal(simulated, lab.Progress.Simulated);
+    }
+
+    [Fact]
+    public void The_file_has_the_same_curve_of_the_progress_check_as_the_slide()
+    {
+        var (config, lab) = (ConfigOf("disks"), new Lab(default));
+        Assert.Contains(lab.Get(new AdvisedLimitsStudy(config))!.SettingChanges, change => change.Sets(RecoveryParameters.RebuildTarget));
+        var curves = lab.Get(new AdvisedCurvesStudy(config));
+        Assert.Equal(curves.Progress!.Curve.Points, curves.Curves.Single(curve => curve.Limit == V2Limit.Progress).Points);
+    }
+
+    [Fact]
     public void A_curve_is_the_same_on_any_number_of_threads()
     {
         var config = ConfigOf("boundaries").EndingAt(5000);
