@@ -81,11 +81,10 @@ internal static class ConfigLock
         return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{Digest(config)} {map} ")));
     }
 
-    internal static bool IsDefault(SpaceSpecs specs, ParameterDefinition definition) =>
-        Write(specs[definition], definition.Unit) == Write(definition.Default, definition.Unit);
+    internal static bool IsDefault(SpaceSpecs specs, ParameterDefinition definition) => IsAt(definition.Default, specs, definition);
 
     internal static bool IsStoredDefault(SpaceSpecs specs, ParameterDefinition definition) =>
-        Write(specs[definition], definition.Unit) == Write(definition.StoredDefault, definition.Unit);
+        IsAt(definition.StoredDefault, specs, definition);
 
     /// <summary>The first digits of the <see cref="Digest(SweepConfig)"/>, to show to people.</summary>
     public static string ShortDigest(SweepConfig config) => Digest(config)[..12];
@@ -117,6 +116,10 @@ internal static class ConfigLock
             (ConfigKeys.Parameters, ToJson(variant.Settings)),
             (ConfigKeys.Rules, rules.Count == 0 ? null : SortedByKey(rules)));
     }
+
+    /// <summary>A report's searches ask this for thousands of configs, and most of their specs need no text to tell.</summary>
+    private static bool IsAt(ParameterSpec spec, SpaceSpecs specs, ParameterDefinition definition) =>
+        ReferenceEquals(specs[definition], spec) || Write(specs[definition], definition.Unit) == Write(spec, definition.Unit);
 
     private static string OnOneLine(JsonNode json) => Encoding.UTF8.GetString(Write(json, _onOneLine));
 

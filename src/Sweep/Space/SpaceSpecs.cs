@@ -146,7 +146,7 @@ public sealed class SpaceSpecs
     private bool IsColumn(ParameterDefinition definition) => this[definition] switch
     {
         DrawnSpec or RelativeSpec { Ratio: DrawnSpec } => !definition.IsWeatherFact,
-        AutoSpec when definition == VolumeParameters.RetentionBytes => Support(definition) is var (least, most) && least < most,
+        AutoSpec when definition == VolumeParameters.RetentionBytes => Support(definition).Min < Support(definition).Max,
         _ => false,
     };
 

@@ -9,7 +9,7 @@ namespace WalSweep.Analysis.Experiments;
 internal sealed class ExperimentTrials(Experiment experiment, Lab lab, bool sharesTrials)
 {
     /// <summary>A large set runs in parallel parts.</summary>
-    private const int _mostParts = 64, _leastPartSize = 2_500;
+    private const int _mostParts = 64, _leastPartSize = 4_096;
 
     private static readonly int _causeCount = (int)Enum.GetValues<Cause>().Max() + 1;
 

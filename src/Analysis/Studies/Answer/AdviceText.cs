@@ -35,9 +35,9 @@ internal sealed class AdviceText(DecidingFindings deciding, DecidingRow advice)
     internal string? SayHiddenGains(CheckEffect? check)
     {
         List<string> sentences = [];
-        if (!HelpsInTable && advice.Tuning?.LessLate is var (before, after))
+        if (!HelpsInTable && advice.Tuning?.LessLate is { } late)
         {
-            var (from, to) = (before.TextOf(LimitCurve.Late), after.TextOf(LimitCurve.Late));
+            var (from, to) = (late.Before.TextOf(LimitCurve.Late), late.After.TextOf(LimitCurve.Late));
             sentences.Add($"The advice cuts the share that recovers later than it could from {from} to {to}.");
         }
 

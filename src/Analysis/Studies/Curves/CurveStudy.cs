@@ -11,7 +11,7 @@ namespace WalSweep.Analysis.Studies;
 /// <param name="Variants">A result for each.</param>
 internal sealed record CurveStudy(ScenarioSet Sample, string Limit, List<Variant> Variants) : ISavedStudy<List<ExperimentResult>>
 {
-    private const int _scenariosPerPart = 2048;
+    private const int _scenariosPerPart = 4096;
 
     public string Name => "the curves of the limits";
 

@@ -78,7 +78,7 @@ internal sealed record ScoreStudy(SweepFindings Findings) : IStudy<Scores>
         return shared is null || !Findings.Config.CanRepeat(version) ? ExperimentResult.Empty : lab.ResultOf(shared, Findings.First);
     }
 
-    /// <summary>A version that the sweep lacks gets the same search as the others.</summary>
+    /// <summary>A version that the sweep lacks gets the same search as the others, unless a loss is known already.</summary>
     private Kept KeepsWrites(ProtocolVersion version, ExperimentResult inFailovers, Lab lab)
     {
         if (Findings.Versions.Contains(version))
@@ -91,9 +91,12 @@ internal sealed record ScoreStudy(SweepFindings Findings) : IStudy<Scores>
             return Kept.Undecided;
         }
 
-        var found = lab.Get(new SequenceStudy(Findings.Config, [version], check.Plan.Modes[0])).Versions[0];
-        var isLost = inFailovers[Measure.Lost] > 0 || LossTimeline.LossesOf(version, Specs).Count > 0;
-        return isLost ? Kept.No : found.Keeps(Promise.Lost);
+        if (inFailovers[Measure.Lost] > 0 || LossTimeline.LossesOf(version, Specs).Count > 0)
+        {
+            return Kept.No;
+        }
+
+        return lab.Get(new SequenceStudy(Findings.Config, [version], check.Plan.Modes[0])).Versions[0].Keeps(Promise.Lost);
     }
 }
 
