@@ -79,7 +79,7 @@ internal static class RouteFigure
         var (row, measure) = (answer.Rows[index], column.Measure);
         var (value, before) = (row.Sample[measure], answer.Rows[Math.Max(0, index - 1)].Sample[measure]);
         var most = answer.Rows.Select(one => one.Sample[measure]).Where(double.IsFinite).Append(0).Max();
-        var isSame = measure.Text(value) == measure.Text(before) || !Margins.IsMore(Math.Max(value, before), Math.Min(value, before));
+        var isSame = new Contrast(measure, value, before, IsSignificant: true).Standing == Standing.Same;
         var fill = isSame ? Theme.Plain : value < before ? _better : Theme.Worse;
         return [new(column.CellOf(row).Text, isSame ? TextStyle.Detail : TextStyle.Strong), CellLine.Bar(value / most, fill)];
     }

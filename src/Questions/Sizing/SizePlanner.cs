@@ -28,7 +28,6 @@ internal sealed class SizePlanner
     /// <summary>A search simulates many values, so it takes fewer scenarios than the row that it then shows.</summary>
     private const int _searchedScenarios = 4_096, _probedScenarios = 2_048;
     private const int _replicasForQuorum = 2;
-    private const double _leastShare = 0.001;
 
     /// <summary>A limit is named if it ends the catch-ups of more than this share of the outages.</summary>
     private const double _leastBlockedShare = 0.005;
@@ -36,8 +35,6 @@ internal sealed class SizePlanner
     /// <summary>The device comes last, because longer time limits keep more WAL on it.</summary>
     private static readonly ParameterDefinition[] _limits =
         [VolumeParameters.RetentionTime, RecoveryParameters.ReservationTtl, VolumeParameters.WalCapacityBytes];
-
-    private static readonly Measure[] _harms = [Measure.Lost, Measure.NotRecovered, Measure.WriteStall];
 
     /// <summary>The table counts stalls of over a minute. A device that is slightly too small causes shorter ones.</summary>
     private static readonly Measure _anyStall = Measure.Share("any_stall", "writes blocked", TrialValues.BlockedS.Exceeds(1));
@@ -70,13 +67,9 @@ internal sealed class SizePlanner
 
     public List<SizePlan> Plans { get; }
 
-    public bool IsWorseThanToday(ExperimentResult result, Measure measure)
-    {
-        var (value, today) = (result[measure], Today[measure]);
-        return measure.IsShare
-            ? Margins.IsMore(value, today) && (value - today > _leastShare || measure == Measure.Lost)
-            : measure == Measure.RecoveryP99 && Margins.IsLonger(value, today);
-    }
+    /// <summary>The WAL is what a plan spends, so it gets no mark.</summary>
+    public bool IsWorseThanToday(ExperimentResult result, Measure measure) =>
+        measure != Measure.PeakWal && result.Against(Today, measure).MayBeWorse;
 
     private static SweepConfig With(SweepConfig config, ParameterDefinition setting, ParameterSpec value) =>
         config.With(config.Specs.With(setting, value), config.Durability);
@@ -177,9 +170,8 @@ internal sealed class SizePlanner
     /// <summary>As in the advice of <c>run</c>, a slower recovery is a fair cost only for a severe harm.</summary>
     private Measure? HarmOf(ExperimentResult result)
     {
-        var gains = StallsWrites || RowRules.CutsSevereHarm(result, Today);
-        var isOnlySlower = RowRules.IsWorse(result, Today, RowRules.Time) && !gains;
-        return Array.Find(_harms, harm => IsWorseThanToday(result, harm)) ?? (isOnlySlower ? Measure.RecoveryP99 : null);
+        Measure[] harms = StallsWrites ? RowRules.SevereHarms : [.. RowRules.SevereHarms, RowRules.Time];
+        return Array.Find(harms, harm => RowRules.DoesHarm(result, Today, harm));
     }
 
     /// <summary>

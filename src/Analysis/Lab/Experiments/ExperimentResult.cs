@@ -76,12 +76,17 @@ internal sealed record ExperimentResult(int Scenarios, string[] Keys, Total[] To
         if (measure.IsShare)
         {
             var both = pairs is null ? 0 : pairs.One.Counts[0] - pairs[0].OnlyOne;
-            return Contrast.OfCounts(measure, own.Count, other.Count, own.Trials, both);
+            var ofCounts = Contrast.OfCounts(measure, own.Count, other.Count, own.Trials, both);
+
+            // The counts of a weighed mix are rounded.
+            return ofCounts with { Value = own.Estimate.Value, RivalValue = other.Estimate.Value };
         }
 
         var contrast = Contrast.OfEstimates(measure, own.Estimate, other.Estimate, pairs?.ExcessOf().Interval);
         return contrast with { OmitsTrials = Omits(measure) || rival.Omits(measure) };
     }
+
+    public bool IsWorseThan(ExperimentResult rival, Measure measure) => Against(rival, measure).IsWorse;
 
     /// <summary>Null unless both results keep the measure for each trial.</summary>
     private PairedTally? InPairs(ExperimentResult rival, Measure measure) =>

@@ -3,6 +3,20 @@ using WalSweep.Analysis.Studies;
 
 namespace WalSweep.Analysis.Measures;
 
+/// <summary>How a value stands against its rival's.</summary>
+internal enum Standing
+{
+    /// <summary>The gap is within the measure's margin.</summary>
+    Same,
+
+    /// <summary>The gap is beyond the margin, but may be chance.</summary>
+    Unclear,
+
+    Better,
+
+    Worse,
+}
+
 /// <summary>How much a difference weighs. docs/statistics.md states the same rule.</summary>
 internal enum Weight
 {
@@ -25,7 +39,10 @@ internal enum Weight
 /// <param name="Label">Its name for people.</param>
 internal sealed record Alternative(string Name, string Label);
 
-/// <summary>One measure under an alternative and under its rival. <c>IsSignificant</c> rules out chance.</summary>
+/// <summary>
+/// The judge of whether one result is worse than another: one measure under an alternative and under its rival (docs/statistics.md).
+/// <c>IsSignificant</c> rules out chance.
+/// </summary>
 internal sealed record Contrast(Measure Measure, double Value, double RivalValue, bool IsSignificant)
 {
     /// <summary>The other alternative. <see cref="Verdict"/> fills it in.</summary>
@@ -39,18 +56,50 @@ internal sealed record Contrast(Measure Measure, double Value, double RivalValue
 
     internal bool IsGain => Value < RivalValue;
 
-    /// <summary>Two values that people would see as equal never differ.</summary>
-    internal Weight Weight
+    internal Standing Standing => (IsBeyondMargin, IsSignificant) switch
     {
-        get
-        {
-            if (!IsSignificant || Measure.Text(Value) == Measure.Text(RivalValue))
-            {
-                return Weight.None;
-            }
+        (false, _) => Standing.Same,
+        (true, false) => Standing.Unclear,
+        _ => IsGain ? Standing.Better : Standing.Worse,
+    };
 
-            return Weigh(Math.Min(Value, RivalValue), Math.Max(Value, RivalValue));
-        }
+    /// <summary>What a sentence or a mark may claim. No harm to the data is too rare for that, if the rival has none.</summary>
+    internal bool IsWorse => MayBeWorse && IsVisible && (IsSignificant || (Measure.Margin == Margin.OfSafety && RivalValue == 0));
+
+    /// <summary>What counts against advice. An unclear rise is never harmless.</summary>
+    internal bool MayBeWorse => !IsGain && IsBeyondMargin;
+
+    internal bool IsLarge => Measure.IsShare ? Measure.Margin.IsLargeInShares(Less, More) : Measure.Margin.IsLarge(Less, More);
+
+    /// <summary>More scenarios do not change a weight, once chance is ruled out.</summary>
+    internal Weight Weight => Measure.Topic switch
+    {
+        // A time of "never" is left to the share that does not recover.
+        _ when Standing is Standing.Same or Standing.Unclear || !IsVisible || double.IsInfinity(More) => Weight.None,
+        Topic.Safety => More - Less >= Measure.Margin.Large ? Weight.Safety : Weight.Small,
+        _ when Measure == Measure.CaughtUp => Weight.TieBreak,
+
+        // WAL only takes space on a device that is already there, so it weighs one step less than time.
+        Topic.Wal => IsLarge ? Weight.Small : Weight.TieBreak,
+        _ => IsLarge ? Weight.Large : Weight.Small,
+    };
+
+    private double Less => Math.Min(Value, RivalValue);
+
+    private double More => Math.Max(Value, RivalValue);
+
+    /// <summary>False if a value was not measured.</summary>
+    private bool IsBeyondMargin => Measure.IsShare ? Measure.Margin.SeparatesShares(Less, More) : Measure.Margin.Separates(Less, More);
+
+    /// <summary>Nobody would believe a claim about two numbers that read the same.</summary>
+    private bool IsVisible => Measure.Text(Value) != Measure.Text(RivalValue);
+
+    /// <summary>Two values of so many scenarios, of which nothing else is known. Only a share then has a sampling error.</summary>
+    internal static Contrast OfValues(Measure measure, double value, double rivalValue, long scenarios)
+    {
+        long CountOf(double share) => share > 0 ? (long)Math.Round(share * scenarios) : 0;
+        var isSignificant = !measure.IsShare || OfCounts(measure, CountOf(value), CountOf(rivalValue), scenarios).IsSignificant;
+        return new(measure, value, rivalValue, isSignificant);
     }
 
     /// <summary>
@@ -76,29 +125,6 @@ internal sealed record Contrast(Measure Measure, double Value, double RivalValue
         var rivalInterval = IntervalOf(measure, rival);
         var areApart = interval.IsBelow(rivalInterval) || rivalInterval.IsBelow(interval);
         return new(measure, estimate.Value, rival.Value, IsSignificant: areApart);
-    }
-
-    /// <summary>The weight of a difference that is not due to chance. More scenarios do not change it.</summary>
-    private Weight Weigh(double less, double more)
-    {
-        // A time of "never" is left to the share that does not recover.
-        var isClearlyMore = Measure.IsShare ? Margins.IsMore(more, less) : double.IsFinite(more) && Margins.IsLonger(more, less);
-        var gap = more - less;
-        if (!isClearlyMore || gap < Measure.Gaps.Least)
-        {
-            return Weight.None;
-        }
-
-        var isLarge = gap >= Measure.Gaps.Large && more >= Margins.InVerdict.TimesForLarge * less;
-        return Measure.Topic switch
-        {
-            Topic.Safety => gap >= Measure.Gaps.Large ? Weight.Safety : Weight.Small,
-            _ when Measure == Measure.CaughtUp => Weight.TieBreak,
-
-            // WAL only takes space on a device that is already there, so it weighs one step less than time.
-            Topic.Wal => isLarge ? Weight.Small : Weight.TieBreak,
-            _ => isLarge ? Weight.Large : Weight.Small,
-        };
     }
 
     /// <summary>A time that is always 0 has no interval of its own.</summary>

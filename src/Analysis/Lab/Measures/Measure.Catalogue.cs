@@ -1,8 +1,8 @@
 using System.Reflection;
+using static WalSweep.Analysis.Measures.Margin;
 using static WalSweep.Analysis.Measures.TrialValue;
 using static WalSweep.Analysis.Measures.TrialValues;
 using static WalSweep.Analysis.Trials.FinishedTrial;
-using static WalSweep.Analysis.Trials.Margins.InVerdict;
 
 namespace WalSweep.Analysis.Measures;
 
@@ -24,14 +24,14 @@ internal sealed partial record Measure
         .Weighed(Topic.Writes, "leaves writes stuck less often", "leaves writes stuck more often");
 
     internal static readonly Measure NoRebuild = InAnswer(Share("no_rebuild", "no rebuild", HasRebuild | !Recovers) with
-    { Title = "How often all replicas recover with no rebuild", IsMoreBetter = true, Gaps = OfCaughtUp });
+    { Title = "How often all replicas recover with no rebuild", IsMoreBetter = true, Margin = OfDelay });
 
     internal static readonly Measure NotRecovered = InAnswer(Share(OutcomeKind.NotRecovered, !Recovers)
         .Weighed(Topic.Recovery, "leaves fewer replicas unrecovered", "leaves more replicas unrecovered") with
     { Title = "How often a replica never recovers" });
 
     internal static readonly Measure WriteStall = InAnswer(Share("write_stall", "write stall", WithoutWritesS.Reaches(LongStopS)) with
-    { Name = "no_writes_over_a_minute", Title = "How often writes stall for over a minute" });
+    { Name = "no_writes_over_a_minute", Title = "How often writes stall for over a minute", Margin = OfDelay });
 
     internal static readonly Measure Lost = InAnswer(Share("lost_writes", "lost writes", LostEntries.Exceeds(0))
         .Unsafe("loses acknowledged writes") with
@@ -99,7 +99,7 @@ internal sealed partial record Measure
 
     // The first recovery: the outcomes, and its time.
     internal static readonly Measure CaughtUp = Share(OutcomeKind.CaughtUp, CopiesFirst | !Recovers)
-        .Weighed(Topic.Time, "catches up more often", "catches up less often", OfCaughtUp) with
+        .Weighed(Topic.Time, "catches up more often", "catches up less often", OfDelay) with
     { Title = "How often the replica catches up", IsMoreBetter = true };
 
     internal static readonly Measure FirstRebuilt = Share("first_rebuilt", "rebuilt first", CopiesFirst & Recovers) with
@@ -114,7 +114,7 @@ internal sealed partial record Measure
     { RanksLast = NotRecovered };
 
     internal static readonly Measure FirstP99 = Time("recovery_s_p99", "p99 first recovery", FirstOrNeverS, Statistic.P99)
-        .Weighed(Topic.Time, "has a shorter tail", "has a longer tail", OfTailS) with
+        .Weighed(Topic.Time, "has a shorter tail", "has a longer tail") with
     { RanksLast = NotRecovered };
 
     /// <summary>Over the first recoveries that end. A plot's mean of that column includes the others, as never.</summary>

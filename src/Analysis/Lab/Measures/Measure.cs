@@ -73,12 +73,12 @@ internal sealed partial record Measure(string Key, string Heading, Statistic Sta
         _ => Topic.Wal,
     };
 
-    /// <summary>The differences from which it weighs in a verdict.</summary>
-    internal Margins.InVerdict.Gaps Gaps { get; private init; } = Unit switch
+    /// <summary>The gaps from which two of its values differ, and differ by much.</summary>
+    internal Margin Margin { get; init; } = Unit switch
     {
-        AxisUnit.None => Margins.InVerdict.OfNotRecovered,
-        AxisUnit.Seconds => Margins.InVerdict.OfTimeS,
-        _ => Margins.InVerdict.OfWalBytes,
+        AxisUnit.None => Margin.OfFailure,
+        AxisUnit.Seconds => Statistic == Statistic.P99 ? Margin.OfTail : Margin.OfTime,
+        _ => Margin.OfBytes,
     };
 
     /// <summary>What a design with less of it does, such as "recovers faster". Only a verdict needs it.</summary>
@@ -131,11 +131,11 @@ internal sealed partial record Measure(string Key, string Heading, Statistic Sta
     private Measure IfSettled(string key, string heading) =>
         new(key, heading, Statistic, Unit, Value!.OnlyIf(TrialValues.IsSettled)) { OverAllTrials = this };
 
-    private Measure Weighed(Topic topic, string less, string more, Margins.InVerdict.Gaps? gaps = null) =>
-        this with { Topic = topic, Less = less, More = more, Gaps = gaps ?? Gaps };
+    private Measure Weighed(Topic topic, string less, string more, Margin? margin = null) =>
+        this with { Topic = topic, Less = less, More = more, Margin = margin ?? Margin };
 
     private Measure Unsafe(string verb) =>
-        Weighed(Topic.Safety, $"{verb} less often", $"{verb} more often", Margins.InVerdict.OfSafety) with { IsOfFailovers = true };
+        Weighed(Topic.Safety, $"{verb} less often", $"{verb} more often", Margin.OfSafety) with { IsOfFailovers = true };
 
     /// <summary>Its twin in the safety test, which has the same key.</summary>
     private Measure InTest()

@@ -59,7 +59,7 @@ internal sealed class AdviceText(DecidingFindings deciding, DecidingRow advice)
 
         var name = patched.Version.Label;
         var gain = MainGain;
-        var isBehind = RowRules.Worsens(patched.Result, than: advice.Result, gain);
+        var isBehind = RowRules.IsWorse(patched.Result, than: advice.Result, gain);
         var halfway = (patched.Result[gain] + advice.Result[gain]) / 2;
         var closesMostOfGap = isBehind && advised[gain] < halfway;
         if (!closesMostOfGap && !RowRules.IsClear(advised, patched.Result, gain))

@@ -66,9 +66,13 @@ internal static class ReplayTimeSection
     {
         var lifted = curve.Lifted;
         var ofShorter = tooShort is null ? null : $"with {CurveWords.FactorOf(tooShort)} of that, {words.Late(tooShort)} recover late";
+
+        // Replays that hang are why there is a limit. So the title counts them however few they are, if the limit saves them all.
+        var savesAll = lifted.Result[Measure.NotRecovered] > 0 && oneCopy.Result[Measure.NotRecovered] == 0;
+        var savesReplicas = savesAll || lifted.HasMore(Measure.NotRecovered, oneCopy);
         var ofNoLimit = lifted switch
         {
-            _ when lifted.HasMore(Measure.NotRecovered, oneCopy) => $"{words.Counted(lifted, Measure.NotRecovered)} never recover",
+            _ when savesReplicas => $"{words.Counted(lifted, Measure.NotRecovered)} never recover",
             _ when lifted.IsLaterThan(oneCopy) => $"{words.Late(lifted)} recover late",
             _ => null,
         };

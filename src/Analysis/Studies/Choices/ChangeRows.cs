@@ -9,9 +9,6 @@ internal sealed record ChangeRow(string[] OnPage, string[] OnSlide);
 /// <summary>Puts each change of V2 recommended into words. The two for dead disks come last.</summary>
 internal sealed class ChangeRows(SweepFindings findings, OpenChoices choices, NextStep step)
 {
-    private static readonly Measure[] _onPage =
-        [Measure.NotRecovered, Measure.CompletedRecovery, Measure.Sent, Measure.Blocked, Measure.WithoutWrites, Measure.MeanPeakWal];
-
     /// <summary>The clear gains in time and in WAL, the time first.</summary>
     internal List<Measure> Gains =>
         TimeAndWal(measure => step.OfAll.Before.IsWorseThan(step.OfAll.After, measure), Measure.MeanPeakWal);
@@ -29,6 +26,14 @@ internal sealed class ChangeRows(SweepFindings findings, OpenChoices choices, Ne
         _ => timeOrWal.Heading,
     };
 
+    /// <summary>A change can turn blocked writes into time without a primary. Where there is such time, only their sum counts.</summary>
+    internal static Measure[] JudgedIn(BeforeAndAfter effect)
+    {
+        var lacksPrimary = effect.Before[Measure.EverWithoutPrimary] + effect.After[Measure.EverWithoutPrimary] > 0;
+        var downtime = lacksPrimary ? Measure.WithoutWrites : Measure.Blocked;
+        return [Measure.NotRecovered, Measure.CompletedRecovery, Measure.Sent, downtime, Measure.MeanPeakWal];
+    }
+
     private static bool Rises(BeforeAndAfter effect, Measure measure) =>
         effect.After[measure] > effect.Before[measure] && effect.After.TextOf(measure) != effect.Before.TextOf(measure);
 
@@ -45,8 +50,9 @@ internal sealed class ChangeRows(SweepFindings findings, OpenChoices choices, Ne
     private ChangeRow BreakEven()
     {
         var (before, after) = step.OfAll;
-        var gains = Array.FindAll(_onPage, measure => before.IsWorseThan(after, measure));
-        var costs = Array.FindAll(_onPage, measure => after.IsWorseThan(before, measure));
+        var judged = JudgedIn(step.OfAll);
+        var gains = Array.FindAll(judged, measure => before.IsWorseThan(after, measure));
+        var costs = Array.FindAll(judged, measure => after.Against(before, measure).MayBeWorse);
         string Say(Measure measure) => $"{DisplayText.Unbroken(NameOf(measure))} {FromTo(step.OfAll, measure)}";
         return new(
             OnPage:

@@ -63,7 +63,7 @@ internal sealed record Recommendation(ProtocolVersion Design, string Text)
         var tuned = deciding.Tuned(today);
         var isSafer = Promises.In(Promises.OfSafety).Any(promise => findings.Keeps(today, promise) is Kept.No or Kept.UnlessDiskDies);
         var isBetter = RowRules.Helps(result, tuned.Result) && !RowRules.DoesHarm(result, tuned.Result);
-        var doesHarm = RowRules.Harms[..^1].Any(harm => RowRules.IsWorse(result, asConfigured, harm));
+        var doesHarm = RowRules.SevereHarms.Any(harm => RowRules.IsWorse(result, asConfigured, harm));
         if (doesHarm || !(isSafer || isBetter))
         {
             return null;

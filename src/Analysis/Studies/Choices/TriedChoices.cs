@@ -84,7 +84,7 @@ internal sealed class TriedChoices(SweepFindings findings, VersionResult ofV2, L
         }
 
         var streaming = lab.ResultOf(Design.Of(_version).With(RecommendedChanges.Stream), findings.First);
-        return lab.ResultOf(_version, findings.First).IsWorseThan(streaming, Measure.NotRecovered);
+        return lab.ResultOf(_version, findings.First).Against(streaming, Measure.NotRecovered).MayBeWorse;
     }
 
     /// <summary>Simulates V2's counterexample to a promise with one choice. False if V2 has no such counterexample.</summary>

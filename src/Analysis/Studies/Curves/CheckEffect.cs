@@ -14,7 +14,7 @@ internal sealed record CheckEffect(LimitCurve Curve, LimitCurve? WithDeadDisk)
 
     internal CurvePoint Without => Curve.Lifted;
 
-    internal bool SavesTime => Without.IsLaterThan(With) || Margins.IsLonger(MeanS(Without), MeanS(With));
+    internal bool SavesTime => Without.IsLaterThan(With) || Without.Result.Against(With.Result, Measure.CompletedRecovery).MayBeWorse;
 
     /// <summary>Whether the late share or the mean recovery shows it in its rounded number.</summary>
     internal bool SavesAnyTime => Array.Exists(
@@ -40,6 +40,4 @@ internal sealed record CheckEffect(LimitCurve Curve, LimitCurve? WithDeadDisk)
     internal bool OnlyCosts => HasCost && !HasGain;
 
     private static double Default => V2Limit.Progress.Setting!.Field!.Value.Default;
-
-    private static double MeanS(CurvePoint point) => point.Result[Measure.CompletedRecovery];
 }

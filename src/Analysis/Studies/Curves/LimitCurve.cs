@@ -19,17 +19,13 @@ internal sealed record CurvePoint(SettingChange Value, ExperimentResult Result)
         _ => null,
     };
 
-    /// <summary>Whether it has clearly more scenarios with a harm. If the other has none, even one counts.</summary>
-    internal bool HasMore(Measure harm, CurvePoint than)
-    {
-        var (own, other) = (Result.TotalOf(harm).Count, than.Result.TotalOf(harm).Count);
-        return own > other && (other == 0 || own - other > Margins.StandardErrors * Math.Sqrt(own + other));
-    }
+    internal bool HasMore(Measure harm, CurvePoint than) => Result.IsWorseThan(than.Result, harm);
 
-    internal bool IsLaterThan(CurvePoint other) => Late - other.Late > Margins.Point;
+    internal bool IsLaterThan(CurvePoint other) => Result.Against(other.Result, LimitCurve.Late).MayBeWorse;
 
-    /// <summary>Whether it is clearly worse neither in time nor in any harm.</summary>
-    internal bool IsAsGoodAs(CurvePoint other) => !IsLaterThan(other) && !Array.Exists(LimitCurve.Harms, harm => HasMore(harm, other));
+    /// <summary>Whether it is worse neither in time nor in any harm.</summary>
+    internal bool IsAsGoodAs(CurvePoint other) =>
+        !LimitCurve.Harms.Append(LimitCurve.Late).Any(measure => Result.Against(other.Result, measure).MayBeWorse);
 }
 
 /// <summary>The same scenarios with several values of one of V2's limits (docs/boundaries.md).</summary>
@@ -39,7 +35,7 @@ internal sealed record CurvePoint(SettingChange Value, ExperimentResult Result)
 internal sealed record LimitCurve(V2Limit Limit, List<Change> Others, List<CurvePoint> Points)
 {
     /// <summary>The slowest replica takes clearly longer than with the best of the values for that scenario.</summary>
-    internal static Measure Late { get; } = Measure.Share("late", "recovers late", flag: null);
+    internal static Measure Late { get; } = Measure.Share("late", "recovers late", flag: null) with { Margin = Margin.OfDelay };
 
     /// <summary>Late, and a larger value would have cured that.</summary>
     internal static Measure TooSoon { get; } = Measure.Share("rebuilt_too_soon", "rebuilds too soon", flag: null);
@@ -49,7 +45,8 @@ internal sealed record LimitCurve(V2Limit Limit, List<Change> Others, List<Curve
 
     /// <summary>For some time, fewer nodes than promised have the acknowledged writes.</summary>
     internal static Measure TooFewCopies { get; } =
-        Measure.Share("too_few_copies", "too few copies", TrialValue.Simulated(trial => trial.Outcome.ExposedS > 0));
+        Measure.Share("too_few_copies", "too few copies", TrialValue.Simulated(trial => trial.Outcome.ExposedS > 0)) with
+        { Margin = Margin.OfSafety };
 
     /// <summary>The worst first.</summary>
     internal static Measure[] Harms { get; } = [Measure.Lost, TooFewCopies, Measure.NotRecovered];

@@ -14,7 +14,7 @@ internal static class AdviceCosts
 {
     internal static List<AdviceCost> Find(DecidingRows rows, DecidingRow advice, ExperimentResult asConfigured)
     {
-        List<Measure> worse = [.. Measure.OfAnswer.Where(column => RowRules.LooksWorse(advice.Result, asConfigured, column))];
+        List<Measure> worse = [.. Measure.OfAnswer.Where(column => advice.Result.Against(asConfigured, column).MayBeWorse)];
 
         // That more retention alone takes more WAL needs no explanation.
         var dropsCheck = advice.Tuning is { DropsCheck: true };

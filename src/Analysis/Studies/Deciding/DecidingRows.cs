@@ -92,14 +92,14 @@ internal sealed class DecidingRows(SweepConfig sweep, Lab lab)
             return rows;
         }
 
-        StopRareLoss(rows, list);
         if (CurveLab.HasLimits(version))
         {
             // The tuned row keeps the cure of a rare loss, even if its own sample has none. It may also have one of its own.
+            StopRareLoss(BestOf(rows, RowRole.Settings) ?? AdviceAmong(rows), rows, list);
             rows = TunedRows.Of(rows, this, new(Scenarios, version, lab));
-            StopRareLoss(rows, list);
         }
 
+        StopRareLoss(AdviceAmong(rows), rows, list);
         return rows;
     }
 
@@ -153,9 +153,9 @@ internal sealed class DecidingRows(SweepConfig sweep, Lab lab)
     }
 
     /// <summary>The search passes over a rare loss. If the best row has one that keeping the old data stops, it gets that change.</summary>
-    private void StopRareLoss(List<DecidingRow> rows, ChangeList list)
+    private void StopRareLoss(DecidingRow? best, List<DecidingRow> rows, ChangeList list)
     {
-        var best = AdviceAmong(rows) ?? rows[0];
+        best ??= rows[0];
         var losesWrites = best.Result[Measure.Lost] > 0;
         if (list.Beside is not { } beside || !losesWrites || best.Changes.Exists(change => change.Key == beside.Key))
         {

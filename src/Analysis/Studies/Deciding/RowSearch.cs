@@ -40,7 +40,7 @@ internal sealed class RowSearch(ChangeList list, SearchTrials trials, Lab lab)
         var rows = clear.FindAll(row => list.Lifts.Contains(row[0]));
 
         var (settings, fastest) = CombineSettings();
-        var addsToLifts = rows.TrueForAll(lift => Holds(settings, lift, AddsAPoint));
+        var addsToLifts = rows.TrueForAll(lift => Holds(settings, lift, LowersHarm));
         var savesTime = Holds(settings, [], (with, without) => settings.Exists(change => SavesTime(change, with, without)));
         if (savesTime || (addsToLifts && Holds(settings, [], CutsHarm)))
         {
@@ -200,7 +200,7 @@ internal sealed class RowSearch(ChangeList list, SearchTrials trials, Lab lab)
         }
 
         var avertsHarm = DoesHarm(without, asConfigured) && !DoesHarm(with, asConfigured);
-        var cutsHarm = list.Hardware.Contains(change) ? CutsHarm(with, without) : AddsAPoint(with, without);
+        var cutsHarm = list.Hardware.Contains(change) ? CutsHarm(with, without) : LowersHarm(with, without);
         return avertsHarm || SavesTime(change, with, without) || cutsHarm;
     }
 

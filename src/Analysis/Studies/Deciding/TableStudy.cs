@@ -45,7 +45,7 @@ internal sealed record TableStudy(SweepConfig Sweep) : IStudy<DecidingFindings?>
         var byVersion = lab.Map(versions, RowsOf);
         var ofAdvised = byVersion[versions.IndexOf(advised)];
         var shared = ofAdvised.Find(row => row.Kind == RowRole.SharedLink);
-        var strandsMore = shared is not null && RowRules.StrandsMore(shared.Result, ofAdvised[0].Result);
+        var strandsMore = shared is not null && RowRules.IsWorse(shared.Result, ofAdvised[0].Result, Measure.NotRecovered);
         var table = new DecidingFindings(source.Scenarios, [.. byVersion.SelectMany(rows => rows)], advised)
         {
             SharedLink = strandsMore ? source.FindSharedLink(ofAdvised[0]) : null,

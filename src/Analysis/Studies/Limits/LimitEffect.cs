@@ -1,4 +1,3 @@
-using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Measures;
 
 namespace WalSweep.Analysis.Studies;
@@ -120,22 +119,19 @@ internal sealed record PairedCost(Measure Measure, MeanCost With, MeanCost Witho
     private static Impact ImpactOf(Measure measure, MeanCost with, MeanCost without, Differences differences)
     {
         var isEndless = with.IsEndless || without.IsEndless;
-        var saving = isEndless ? without.EndlessShare - with.EndlessShare : without.Mean - with.Mean;
-        var isShare = isEndless || measure.IsShare;
-        var isTime = measure.Unit == AxisUnit.Seconds;
-        var meansDiffer = FinalCosts.Exceeds(with.Mean, without.Mean) || FinalCosts.Exceeds(without.Mean, with.Mean);
-        var isMomentary = isTime && Math.Abs(saving) < Margins.InAdvice.LeastS;
-        var isSimilar = isShare ? Math.Abs(saving) < Margins.Point : !meansDiffer || isMomentary;
-        if (isSimilar)
-        {
-            return isEndless ? Impact.NotComparable : Impact.Similar;
-        }
-
-        var (sum, squares) = isShare
+        var (sum, squares) = isEndless || measure.IsShare
             ? (differences.OnlyOne - differences.OnlyOther, differences.OnlyOne + differences.OnlyOther)
             : ((double)differences.Finite.Sum, (double)differences.Finite.Squares);
-        var isClear = Math.Abs(sum) > Margins.StandardErrors * Math.Sqrt(squares);
-        var direction = saving > 0 ? Impact.Better : Impact.Worse;
-        return isClear ? direction : Impact.Unclear;
+        var isSignificant = Math.Abs(sum) > Margins.StandardErrors * Math.Sqrt(squares);
+        Contrast contrast = isEndless
+            ? new(Measure.Unsettled, with.EndlessShare, without.EndlessShare, isSignificant)
+            : new(measure, with.Mean, without.Mean, isSignificant);
+        return contrast.Standing switch
+        {
+            Standing.Same => isEndless ? Impact.NotComparable : Impact.Similar,
+            Standing.Better => Impact.Better,
+            Standing.Worse => Impact.Worse,
+            _ => Impact.Unclear,
+        };
     }
 }

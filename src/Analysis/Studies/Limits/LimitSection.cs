@@ -10,7 +10,7 @@ internal static class LimitSection
 
     private static readonly string[] _guide =
     [
-        "A limit affects an outage if lifting it changes the ending, the rebuilds or the aborts, or a time or the traffic by over 15 %.",
+        "A limit affects an outage if lifting it changes the ending, the rebuilds or the aborts, or a time or the traffic by over 10 %.",
         "\"Abort a slow replay\" is five budgets together: rounds, the progress check, sessions, and the reservation's size and time.",
         "The step \"count replay rounds\" is only one of them. It gains less, because the reservation already ends a hopeless replay.",
     ];

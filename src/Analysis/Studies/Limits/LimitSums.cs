@@ -71,11 +71,9 @@ internal sealed class FinalCosts(FinishedTrial trial, double deviceBytes)
 
     public ref double this[Measure cost] => ref _costs[Array.IndexOf(Measures, cost)];
 
-    public static bool Exceeds(double cost, double other) => cost > (1 + Margins.InAdvice.Margin) * other;
-
     public bool DiffersFrom(FinalCosts other)
     {
-        bool Differs(Measure cost) => Exceeds(this[cost], other[cost]) || Exceeds(other[cost], this[cost]);
+        bool Differs(Measure cost) => Margins.IsMore(this[cost], other[cost]) || Margins.IsMore(other[cost], this[cost]);
         return _course != other._course || Array.Exists(Measures, cost => cost != Measure.MeanPeakWal && Differs(cost));
     }
 
@@ -91,7 +89,7 @@ internal sealed class FinalCosts(FinishedTrial trial, double deviceBytes)
     {
         foreach (var kind in (Measure[])[Measure.MeanStall, Measure.MeanSent])
         {
-            this[kind] = Exceeds(longer[kind], this[kind]) ? double.PositiveInfinity : this[kind];
+            this[kind] = Margins.IsMore(longer[kind], this[kind]) ? double.PositiveInfinity : this[kind];
         }
     }
 }

@@ -53,19 +53,8 @@ internal sealed class Scorecard(SweepFindings findings)
     /// <summary>Whether the first version is clearly worse than the second in a row.</summary>
     internal bool IsWorse(ScoreRow row, ProtocolVersion version, ProtocolVersion than)
     {
-        var (high, low) = (row.Of(version).Value, row.Of(than).Value);
-        var isRealGap = high - low >= Margins.StandardErrors * Math.Sqrt((high + low) / Math.Max(1, findings.First.Count));
-        var isMultiple = high > Margins.InPicture.TimesOfRareShare * low;
-        return row.Measure switch
-        {
-            null => high > low,
-            { Unit: AxisUnit.Seconds } => Margins.IsLonger(high, low),
-            { Unit: AxisUnit.Bytes } => Margins.IsHigherPeak(high, low),
-
-            // No loss of writes is too rare to matter.
-            { IsLostWrites: true } when low == 0 => high > 0,
-            var share => isRealGap && (high - low >= Margins.InPicture.LeastChange || (!share.IsMoreBetter && isMultiple)),
-        };
+        var (own, other) = (row.Of(version).Value, row.Of(than).Value);
+        return row.Measure is { } measure ? Contrast.OfValues(measure, own, other, findings.First.Count).IsWorse : own > other;
     }
 
     /// <summary>The largest factor between two numbers of a row that are near each other.</summary>

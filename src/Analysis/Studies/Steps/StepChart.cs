@@ -108,14 +108,6 @@ internal sealed record StepChart(StepTable Table, Measure? Headline)
     /// <summary>A measure under the older version, and under the newer.</summary>
     private sealed record Finding(StepColumn Column, double Before, double After)
     {
-        internal bool IsLarge
-        {
-            get
-            {
-                var (less, more) = (Math.Min(Before, After), Math.Max(Before, After));
-                return more >= Margins.InPicture.TimesForTitle * less
-                    || (Column.Measure.IsShare && more - less >= Margins.InTable.ClearGain);
-            }
-        }
+        internal bool IsLarge => new Contrast(Column.Measure, After, Before, IsSignificant: true).IsLarge;
     }
 }

@@ -55,7 +55,7 @@ internal sealed record StepTable(StepPlan Plan, ScenarioSet Scenarios, List<Step
     /// <summary>A measure after a row's step, less the same before it. It is 0 unless the change is clear.</summary>
     public double ClearChange(StepRow row, Measure measure) => row == Rows[0] ? 0 : ClearChange(Above(row).Results, row.Results, measure);
 
-    /// <summary>A change is clear if a verdict would count it, or if it is a significant and wide gap in a share. Otherwise 0.</summary>
+    /// <summary>The change in a measure if the judge finds it better or worse. Otherwise 0.</summary>
     public static double ClearChange(BothResults before, BothResults after, Measure measure)
     {
         var change = StepRow.ValueIn(after, measure) - StepRow.ValueIn(before, measure);
@@ -70,9 +70,6 @@ internal sealed record StepTable(StepPlan Plan, ScenarioSet Scenarios, List<Step
             return 0;
         }
 
-        var contrast = after.For(measure).Against(before.For(measure), measure);
-        var isShare = measure.IsShare;
-        var isWideGap = contrast.IsSignificant && isShare && Math.Abs(change) >= Margins.InHeadline.WideGap;
-        return isWideGap || contrast.Weight > Weight.None ? change : 0;
+        return after.For(measure).Against(before.For(measure), measure).Standing is Standing.Better or Standing.Worse ? change : 0;
     }
 }

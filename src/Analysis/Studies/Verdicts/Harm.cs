@@ -78,7 +78,7 @@ internal sealed record Harm(SweepFindings Findings, Measure Measure, string Verb
         }
 
         // Two numbers would suggest a difference. But stalls can begin after the horizon, so one as small as this means nothing.
-        var isClose = ShareOf(one) != ShareOf(other) && !Margins.IsMore(ShareOf(first), ShareOf(second));
+        var isClose = ShareOf(one) != ShareOf(other) && Between(ShareOf(first), ShareOf(second)).Standing == Standing.Same;
         if (Measure == Measure.WriteStall && isClose && !Separates(one, other))
         {
             return $"{one.Label} {Verb} in {ShareText(one)}, about as often as {other.Label}.";
@@ -90,10 +90,12 @@ internal sealed record Harm(SweepFindings Findings, Measure Measure, string Verb
             : $"{first.Label} {Verb} in {ShareText(first)}, and {second.Label} in {TextOf(second)}.";
     }
 
-    /// <summary>Whether the second version's excess over the first is more than chance, and large enough to report.</summary>
+    private Contrast Between(double share, double rival) =>
+        Contrast.OfValues(Measure, share, rival, Math.Min(Findings.Scenarios, ReportSample.Usual));
+
+    /// <summary>Whether the second version is worse than the first, by a gap that shows in two rounded percentages.</summary>
     private bool IsClearGap(ProtocolVersion better, ProtocolVersion worse)
     {
-        var scenarios = Math.Min(Findings.Scenarios, ReportSample.Usual);
         var (low, high) = (ShareOf(better), ShareOf(worse));
         if (IsOfLosses)
         {
@@ -110,8 +112,6 @@ internal sealed record Harm(SweepFindings Findings, Measure Measure, string Verb
 
         // Trials that the simulator cut off might have recovered.
         high -= Measure == Measure.NotRecovered ? Findings.ShareCutOff(worse) : 0;
-        var standardError = Math.Sqrt(((low * (1 - low)) + (high * (1 - high))) / scenarios);
-        var leastGap = Measure.IsMoreBetter ? Margins.InHeadline.WideGap : Margins.InHeadline.LeastGap(low, high);
-        return high - low >= Math.Max(Margins.StandardErrors * standardError, leastGap);
+        return high - low >= Margins.Point && Between(high, low).IsWorse;
     }
 }

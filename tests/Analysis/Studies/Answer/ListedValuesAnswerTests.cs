@@ -75,7 +75,8 @@ public sealed class ListedValuesAnswerTests
 
         var (early, late) = (Simulate("5s", "5min"), Simulate("4min", "5min"));
         Assert.True(late[Measure.Blocked] < early[Measure.Blocked] / 2);
-        Assert.False(early.IsWorseThan(late, Measure.Blocked));
+        Assert.Equal([Measure.WithoutWrites], ChangeRows.JudgedIn(new(early, late)).Intersect([Measure.Blocked, Measure.WithoutWrites]));
+        Assert.False(early.IsWorseThan(late, Measure.WithoutWrites));
         Assert.True(early.IsWorseThan(Simulate("5s", "1min"), Measure.WithoutWrites));
     }
 

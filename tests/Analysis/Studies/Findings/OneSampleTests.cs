@@ -98,7 +98,7 @@ public sealed class OneSampleTests
                 """).EndingAt(16_384);
             var trials = new SearchTrials(new(config, ProtocolVersion.V15), new(config, 16_384), glanced: 1024, new(default));
             List<Change> lifted = [new SettingChange(VolumeParameters.RetentionTime, double.PositiveInfinity)];
-            static bool GainsFivePoints(RowPair pair) => RowRules.Gain(pair.Row, pair.Than, Measure.NoRebuild) >= 0.05;
+            static bool GainsFivePoints(RowPair pair) => pair.Than[Measure.NoRebuild] - pair.Row[Measure.NoRebuild] >= 0.05;
 
             wasInDoubt |= !GainsFivePoints(trials.Glance(lifted, []));
             Assert.True(trials.Holds(lifted, [], GainsFivePoints), $"seed {seed}");

@@ -49,8 +49,8 @@ public sealed class LimitRecountTests(ITestOutputHelper output)
         from 'limits.csv' join trials b on b.protocol = "limit" and b.scenario < scenarios and advice != 'too_rare'
         join trials a on a.scenario = b.scenario and a.protocol = if("limit" = 'full_device', 'retention_bytes', 'v2')
         where (a.ends, a.stranded, a.rebuilds, a.aborts) != (b.ends, b.stranded, b.rebuilds, b.aborts)
-          or greatest(a.stop, b.stop) > 1.15 * least(a.stop, b.stop) or greatest(a.sent, b.sent) > 1.15 * least(a.sent, b.sent)
-          or greatest(a.slowest, b.slowest) > 1.15 * least(a.slowest, b.slowest)
+          or greatest(a.stop, b.stop) > 1.1 * least(a.stop, b.stop) or greatest(a.sent, b.sent) > 1.1 * least(a.sent, b.sent)
+          or greatest(a.slowest, b.slowest) > 1.1 * least(a.slowest, b.slowest)
         group by "limit" order by "limit"
         """;
 

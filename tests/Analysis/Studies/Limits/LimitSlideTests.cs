@@ -43,8 +43,8 @@ public sealed class LimitSlideTests
                 var sharedUnit = Plain(sides[1]).Split(' ')[^1];
                 AssertShows(without, char.IsDigit(sides[0][^1]) ? $"{sides[0]} {sharedUnit}" : sides[0]);
                 AssertShows(with, sides[1]);
-                Assert.True(cell.Rank != Rank.Best || without > 1.15 * with, cell.Text);
-                Assert.True(cell.Rank != Rank.Worst || with > 1.15 * without, cell.Text);
+                Assert.True(cell.Rank != Rank.Best || without > 1.1 * with, cell.Text);
+                Assert.True(cell.Rank != Rank.Worst || with > 1.1 * without, cell.Text);
             }
         }
     }

@@ -10,7 +10,7 @@ public sealed class PairedCostTests
     [InlineData(126, true)]
     public void A_mean_is_unsteady_if_the_halves_of_the_sample_differ_by_over_a_quarter(double inOddScenarios, bool isUnsteady)
     {
-        var cost = CostOf(Measure.MeanSent, limited: _ => 10, without: scenario => scenario % 2 == 0 ? 100 : inOddScenarios);
+        var cost = CostOf(Measure.MeanStall, limited: _ => 10, without: scenario => scenario % 2 == 0 ? 100 : inOddScenarios);
         Assert.Equal((Impact.Better, isUnsteady), (cost.Impact, cost.IsUnsteady));
     }
 
