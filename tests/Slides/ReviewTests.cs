@@ -18,7 +18,8 @@ public sealed class ReviewTests
         MessageAssert.Fits(
             "Build V2, with two rules\n"
                 + "With 48 GiB of retention, V2 catches up in … of scenarios, and V1.5 in …\n"
-                + "V1.5 rebuilds by accident in 1… % of 16,384 scenarios, and V2 in none\nV1.5 loses writes in 3.…\n"
+                + "V2 beats V1.5 on all five questions: V1.5 rebuilds by accident in 1… % of 16,384 scenarios, and V2 in none\n"
+                + "V1.5 loses writes in 3.…\n"
                 + "Keep WAL until a rebuild would be faster: …\nGive a replay at least as long as a rebuild takes: …\n"
                 + "Do not abort replays for slow progress: …\n"
                 + "When writes outrun catch-up, V1.5 never recovers; V2…\n"

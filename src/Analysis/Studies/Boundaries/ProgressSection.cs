@@ -28,12 +28,15 @@ internal static class ProgressSection
         var advised = curve.In(findings.Limits!.SettingChanges);
         var noneAt = _stepToNone * curve.Numbers[^1].Number!.Value;
         double PlaceOf(CurvePoint point) => Math.Min(point.Number!.Value, noneAt);
-        var panel = new CurvePanel("effect on time", [.. curve.Numbers, curve.Lifted], PlaceOf)
+        var heading = check.SavesTime || check.CostsTime ? "its effect on time" : $"it {ProgressWords.SayNoGain(check)}";
+        var panel = new CurvePanel(heading, [.. curve.Numbers, curve.Lifted], PlaceOf)
         {
             LabelOf = point => point == curve.Lifted ? "never" : CurveWords.ValueOf(point),
         };
-        panel.Mark(check.With, "with", isAdvised: advised == check.With);
-        panel.Mark(check.Without, "without", isAdvised: advised == check.Without);
+
+        // Green must not mark the later of the two, even if it is advised for other reasons.
+        panel.Mark(check.With, "with", isAdvised: advised == check.With && check.With.Late <= check.Without.Late);
+        panel.Mark(check.Without, "without", isAdvised: advised == check.Without && check.Without.Late <= check.With.Late);
 
         var ofRounds = CurveSection.PictureOf("abort after round", panel);
         IPicture picture = ofRounds;
@@ -81,7 +84,7 @@ internal static class ProgressSection
             return new(label, share.Value, count == 0 ? $"none in {NumberText.Count(trials)}" : CurveWords.Share(share.Value));
         }
 
-        return new($"a disk dies: {harm.Heading}", [BarOf("with that abort", test.At(check.Judged)), BarOf("without it", test.Lifted)]);
+        return new($"if a disk dies: {harm.Heading}", [BarOf("with that abort", test.At(check.Judged)), BarOf("without it", test.Lifted)]);
     }
 
     private static string TitleOf(CheckEffect check, CurveWords words, CurvePoint advised)

@@ -12,10 +12,6 @@ internal static class ReplayTimeSection
     /// <summary>"None" stands this many times beyond the largest multiple.</summary>
     private const double _stepToNone = 8;
 
-    private const string _aboutDefault =
-        "A rebuild's time is that of its copy. The default, reservation_ttl=auto, is volume_bytes ÷ rebuild_rate, but at least 5 min. "
-        + "Some limit must remain, to end a replay that hangs.";
-
     internal static ReportSection? Of(SweepFindings findings)
     {
         if (findings.CurveOf(V2Limit.Expiry) is not { } curve)
@@ -48,8 +44,12 @@ internal static class ReplayTimeSection
         var rival = advised == oneCopy || advised.IsLaterThan(best) ? best : oneCopy;
         var title = followsRule ? TitleOfRule(curve, words, oneCopy, tooShort) : TitleOfOther(curve, words, advised, rival);
         var slide = new DeckSlide(Id, title, CurveSection.PictureOf("time allowed", panel), words.Line("limit"));
-        return CurveSection.Of(findings, curve, slide, _aboutDefault);
+        return CurveSection.Of(findings, curve, slide, SayDefault(words.Late(curve.Auto)));
     }
+
+    private static string SayDefault(string late) =>
+        "A rebuild's time is that of its copy. The default, reservation_ttl=auto, is volume_bytes ÷ rebuild_rate, but at least 5 min. "
+        + $"With it, {late} recover late. Some limit must remain, to end a replay that hangs.";
 
     private static string NameOf(CurvePoint point, LimitCurve curve) => point switch
     {

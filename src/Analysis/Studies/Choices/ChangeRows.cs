@@ -86,11 +86,17 @@ internal sealed class ChangeRows(SweepFindings findings, OpenChoices choices, Ne
     private ChangeRow Beside()
     {
         const string Choice = "Keep the replica's old data during a copy (we assumed that V2 overwrites it)";
+        const string Name = "Keep old data during rebuilds";
+        if (step.KeepsOldData)
+        {
+            return new(OnPage: [Choice, "None: the advice has this already.", "No more."], OnSlide: [Name, "already advised", "no more"]);
+        }
+
         var gain = IfNeeded(RecommendedChanges.Beside, "Prevents a loss of writes when the primary's disk dies during rebuilds.");
         var briefly = Briefly(RecommendedChanges.Beside, "survives disk loss mid-rebuild");
         return new(
             OnPage: [Choice, gain, "Disk space for a second copy of the volume."],
-            OnSlide: ["Keep old data during rebuilds", briefly, "twice the space"]);
+            OnSlide: [Name, briefly, "twice the space"]);
     }
 
     private ChangeRow Establish()

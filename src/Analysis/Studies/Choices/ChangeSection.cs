@@ -98,7 +98,8 @@ internal static class ChangeSection
             return $"{name} is not advised here";
         }
 
-        var survivesDisk = choices.Needed.Contains(RecommendedChanges.Beside) || choices.Needed.Contains(RecommendedChanges.Establish);
+        var addsOldData = choices.Needed.Contains(RecommendedChanges.Beside) && !findings.NextStep!.KeepsOldData;
+        var survivesDisk = addsOldData || choices.Needed.Contains(RecommendedChanges.Establish);
         var (before, after) = findings.NextStep!.OfAll;
         var gain = rows.Gains is [var main, ..]
             ? $"cuts {ChangeRows.NameOf(main)} from {before.TextOf(main)} to {after.TextOf(main)}"
@@ -125,7 +126,7 @@ internal static class ChangeSection
 
         return findings.SafetyTest is null && !findings.Config.CanLoseDisk
             ? "The last two matter only if disks die, and here none does."
-            : $"The last two matter only for such disk losses: none in {failovers}.";
+            : $"The last two are for such moments, and saved nothing in {failovers}.";
     }
 
     private static IEnumerable<string> Remarks(SweepFindings findings, OpenChoices choices, NextStep step)

@@ -7,7 +7,11 @@ namespace WalSweep.Analysis.Studies;
 /// <param name="OfAll">V2 recommended, on the sample.</param>
 /// <param name="OfDeadDisks">Only the two changes for dead disks, when the primary fails.</param>
 /// <param name="OfStream">Only streaming, on the sample. Null if the baseline streams already.</param>
-internal sealed record NextStep(string Baseline, BeforeAndAfter OfAll, BeforeAndAfter OfDeadDisks, BeforeAndAfter? OfStream);
+internal sealed record NextStep(string Baseline, BeforeAndAfter OfAll, BeforeAndAfter OfDeadDisks, BeforeAndAfter? OfStream)
+{
+    /// <summary>Whether the advice already keeps the old data during a copy, so that this change adds nothing.</summary>
+    internal bool KeepsOldData { get; init; }
+}
 
 /// <summary>A setting is cheaper than a new rule, so both sides of each comparison get the advised settings.</summary>
 internal sealed record NextStepStudy(SweepFindings Findings) : IStudy<NextStep?>
@@ -35,7 +39,10 @@ internal sealed record NextStepStudy(SweepFindings Findings) : IStudy<NextStep?>
             advised.Count == 0 ? choices.Version.Label : Findings.Deciding!.NameOf(tuned!),
             OfAll: Compare(recommended, Findings.First),
             OfDeadDisks: Compare(baseline.With(RecommendedChanges.Beside, RecommendedChanges.Establish), Findings.Failovers),
-            OfStream: streams ? null : Compare(baseline.With(RecommendedChanges.Stream), Findings.First));
+            OfStream: streams ? null : Compare(baseline.With(RecommendedChanges.Stream), Findings.First))
+        {
+            KeepsOldData = advised.Exists(change => change.Sets(RecommendedChanges.Beside.Setting)),
+        };
     }
 }
 

@@ -40,16 +40,17 @@ internal static class CurveValues
         return [.. multiples.Select(ClusterUnit.BreakEvenGap.Times).Select(Auto), .. Sizes(config, specs).Select(Number)];
     }
 
-    /// <summary>Round sizes, the most that the largest device allows, and the median "auto", which suits similar clusters.</summary>
+    /// <summary>Round sizes, the most that the smallest and the largest device allow, and the median "auto".</summary>
     private static IEnumerable<double> Sizes(SweepConfig config, SpaceSpecs specs)
     {
-        var deviceBytes = specs.Support(WalCapacityBytes).Max;
+        var (leastDeviceBytes, deviceBytes) = specs.Support(WalCapacityBytes);
+        var fitting = RoundedDown(AutoRule.MostOfDevice * leastDeviceBytes);
         var largest = RoundedDown(AutoRule.MostOfDevice * deviceBytes);
         var smallest = Math.Min(_leastSize, deviceBytes / _leastSizesPerDevice);
         var drawn = new ScenarioBuffer(config.SourceOf(specs.With(RetentionBytes, AutoSpec.Instance)));
         var byRule = Enumerable.Range(0, _scenariosForMedian).Select(scenario => drawn.Draw(scenario).Parameters.RetentionBytes);
         var median = RoundedDown(byRule.Order().ElementAt(_scenariosForMedian / 2));
-        return [.. _roundSizes.Where(size => size >= smallest && size < largest), median, largest];
+        return [.. _roundSizes.Where(size => size >= smallest && size < largest), fitting, median, largest];
     }
 
     /// <summary>To a whole number of a unit that a config can spell, such as 87GiB. Rounding takes less than a tenth off.</summary>

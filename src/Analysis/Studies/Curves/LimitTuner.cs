@@ -64,8 +64,8 @@ internal sealed class LimitTuner(CurveLab curves, List<Change> searched)
     }
 
     /// <summary>
-    /// The present value, or else the smallest size that fits every device, or else the rule. The search's size lies between the curve's
-    /// own, so it gets a point only if one size will do at all.
+    /// The present value, or else the smallest size that fits every device, or else the rule. The search's size needs a second curve, so
+    /// it is tried only if a size of the first will do.
     /// </summary>
     private TunedLimits WithRetention(TunedLimits present)
     {

@@ -32,8 +32,6 @@ internal sealed class DecisionSection
         _specs = findings.Config.Specs.With(Design.Of(_version).With(_tuned.Changes).Settings);
     }
 
-    private bool DropsCheck => _tuned.Changes.Contains(LimitTuner.NoCheck);
-
     /// <summary>Null unless the sweep can advise a version with V2's limits.</summary>
     internal static ReportSection? Of(SweepFindings findings)
     {
@@ -63,15 +61,13 @@ internal sealed class DecisionSection
 
         var longest = _specs[ReservationTtl] switch
         {
+            AutoSpec { Unit: null } => $"a rebuild (at least {NumberText.Duration(AutoRule.LeastReservationS)})",
             AutoSpec { Times: 1 } => "a rebuild",
             AutoSpec multiple => $"{NumberText.Plain(multiple.Times)} times a rebuild's time",
             _ => ValueOf(ReservationTtl),
         };
-        var onFullDevice = JudgedLimit.Of(_findings).Exists(limit => limit.Effect.Limit == V2Limit.FullDevice && limit.IsWanted);
-        string?[] aborts = [_specs.HasLimit(ReservationTtl) ? $"outlasts {longest}" : null, onFullDevice ? "fills the device" : null];
-        var when = string.Join(" or ", aborts.OfType<string>());
-        var only = DropsCheck ? "only " : "";
-        yield return ["Rule 2", when.Length == 0 ? "a replay has no time limit" : $"stop a replay {only}if it {when}"];
+        var onTime = _specs.HasLimit(ReservationTtl) ? $"outlast {longest} or " : "";
+        yield return ["Rule 2", $"stop replays that {onTime}fill the device"];
     }
 
     /// <summary>The rest of the advice.</summary>
@@ -102,7 +98,9 @@ internal sealed class DecisionSection
             if (_gains.Gains.Count > 0 && _findings.Patched is { } patched)
             {
                 var behind = VersionGains.LeadOver(_findings, _version, patched, except: _gains.Gains);
-                var but = behind is null ? "" : $", but {VersionGains.NounOf(behind)} {DisplayText.Unbroken(behind.TextOf(patched))}";
+                var but = behind is null
+                    ? ""
+                    : $"; worse in {VersionGains.NounOf(behind)} ({DisplayText.Unbroken(behind.TextOf(patched))})";
                 yield return [patched.Label, $"{_gains.SayPartOf(patched, _version)} of that{but}"];
             }
 
@@ -142,6 +140,7 @@ internal sealed class DecisionSection
                 + $"Against this config's own: {effect.TextOf(Measure.CompletedRecovery, Measure.MeanPeakWal, Measure.PeakWal)}.";
         }
 
+        yield return "Any budget that the advice does not lift can stop a replay too. The table of limits says how often.";
         yield return "The gains and costs are the most important clear differences in the proposal's five questions below. "
             + "Lost writes and the failover's time without a primary are those of the scenarios in which the primary fails.";
     }

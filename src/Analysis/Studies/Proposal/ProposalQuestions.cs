@@ -22,6 +22,10 @@ internal sealed class ProposalQuestions(SweepFindings findings)
     internal bool HidesLoss(ProtocolVersion version) =>
         Losses.Of(version).Value == 0 && findings.Scores.ByVersion[version].KeepsWrites is Kept.No or Kept.UnlessDiskDies;
 
+    /// <summary>Whether the rival is clearly worse in each of the five questions.</summary>
+    internal bool WinsAll(ProtocolVersion version, ProtocolVersion rival) =>
+        Rows.TrueForAll(row => row.Group == _costs || _card.IsWorse(row, rival, version));
+
     internal ScoreTable PictureOf(List<ProtocolVersion> versions)
     {
         ScoreCell CellOf(ScoreRow row, ProtocolVersion version)
@@ -52,7 +56,9 @@ internal sealed class ProposalQuestions(SweepFindings findings)
             return Rank.Worst;
         }
 
-        return among.Exists(other => _card.IsWorse(row, other, version)) ? Rank.Best : Rank.Between;
+        // A failure can be too rare for a cross, but it is not the best if another version never has it.
+        var hasRareFailure = row.Of(version).Value > 0 && among.Exists(other => row.Of(other).Value == 0);
+        return !hasRareFailure && among.Exists(other => _card.IsWorse(row, other, version)) ? Rank.Best : Rank.Between;
     }
 
     private IEnumerable<ScoreRow> ListRows()
@@ -70,7 +76,7 @@ internal sealed class ProposalQuestions(SweepFindings findings)
         yield return Scored("Does uncommitted data stay out of committed lineage?", Measure.Leaked.Key, $"leaked{inFailover}");
         yield return Scored("Does recovery complete or stall?", Measure.NotRecovered.Key, "never recovers");
         yield return Counted("Does the protocol choose catch-up or rebuild?", Measure.CaughtUp, catchesUp);
-        yield return Counted("Is the outcome explicit or accidental?", Measure.ByAccident, "rebuilds by accident");
+        yield return Counted("Is the outcome explicit or accidental?", Measure.ByAccident, "rebuilds for no stated reason");
         yield return Scored(_costs, Measure.WithoutPrimary.Key, "mean failover time");
         yield return Scored(_costs, Scorecard.ControlPlaneRow, "control plane down: writes stall");
     }

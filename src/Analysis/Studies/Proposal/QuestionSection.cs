@@ -28,7 +28,9 @@ internal static class QuestionSection
             .ThenByDescending(version => questions.Losses.Of(version).Value > 0)
             .ThenBy(version => !version.Equals(findings.Patched));
         var onSlide = versions.Intersect(byImportance.Take(_mostColumns)).ToList();
-        var title = TitleOf(findings, questions.Accidents, rival);
+        var main = findings.MainVersion;
+        var lead = rival is not null && questions.WinsAll(main, rival) ? $"{main.Label} beats {rival.Label} on all five questions: " : "";
+        var title = lead + TitleOf(findings, questions.Accidents, rival);
         var slide = new DeckSlide(Id, title, questions.PictureOf(onSlide), LineOf(findings, questions, onSlide));
         var onPage = slide with { Picture = questions.PictureOf(versions), Line = LineOf(findings, questions, versions) };
         return ReportSection.Of(Id, slide, onPage.Figure) with
@@ -75,9 +77,10 @@ internal static class QuestionSection
     {
         var hasRareShare = questions.Rows.Exists(row => versions.Exists(version => row.Of(version).IsOfWholeSweep));
         var assumesFasterControl = findings.MainVersion.Origin == ProtocolVersion.V2 && ControlPlaneShare.Assumption(findings) is not null;
+        var settings = Scorecard.HaveOwnSettings(findings, versions) ? "Variants have their own settings" : "Equal settings";
         string?[] clauses =
         [
-            assumesFasterControl ? "Equal settings, but V2 assumes faster restarts" : "The proposal's questions, with equal settings",
+            assumesFasterControl ? $"{settings}, but V2 assumes faster restarts" : settings,
             VersionMeasure.LeavesOutBestEffort(findings) ? "failovers omit best effort" : null,
             versions.Exists(questions.HidesLoss) ? $"*\u00a0{SayOtherLosses(findings, versions.FindAll(questions.HidesLoss))}" : null,
             hasRareShare ? "†\u00a0of the whole sweep" : null,

@@ -107,7 +107,8 @@ internal static class OutcomeSection
     {
         var bestEffort = VersionMeasure.LeavesOutBestEffort(findings) ? "; the last five rows omit best effort" : "";
         var dagger = findings.Deciding?.BeyondSample.Count > 0 ? "; †\u00a0is too rare for the sample" : "";
-        return $"Every version has the config's settings{bestEffort}{dagger}.";
+        var ofVariants = Scorecard.HaveOwnSettings(findings, findings.Versions) ? ", except for each variant's own" : "";
+        return $"Every version has the config's settings{ofVariants}{bestEffort}{dagger}.";
     }
 
     private static IEnumerable<string> Remarks(SweepFindings findings)

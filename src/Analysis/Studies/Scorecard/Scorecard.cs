@@ -57,6 +57,10 @@ internal sealed class Scorecard(SweepFindings findings)
         return row.Measure is { } measure ? Contrast.OfValues(measure, own, other, findings.First.Count).IsWorse : own > other;
     }
 
+    /// <summary>Whether the config gives any of these columns other settings than the rest.</summary>
+    internal static bool HaveOwnSettings(SweepFindings findings, IEnumerable<ProtocolVersion> versions) =>
+        versions.Intersect(findings.Versions).Any(version => version is Variant { Settings.Count: > 0 } && !PatchedV15.Is(version));
+
     /// <summary>The largest factor between two numbers of a row that are near each other.</summary>
     internal static double NearTimes(List<double> values)
     {

@@ -28,8 +28,17 @@ public sealed class NextStepTests
 
         var slide = ChangeSection.Of(findings)!.Slide!;
         Assert.Equal("gain over tuned V2", ((WordTable)slide.Picture).Headings[1]);
-        Assert.Equal("The last two matter only for such disk losses: none in 1,500 failovers.", slide.Line);
+        Assert.Equal("The last two are for such moments, and saved nothing in 1,500 failovers.", slide.Line);
         MessageAssert.Fits("The step after V2 as advised: V2 recommended, which is …", findings.Recommendation!.Text);
+    }
+
+    [Fact]
+    public void A_change_that_the_advice_has_already_gains_nothing()
+    {
+        var findings = ReportOf("disks", 4096, ConfigChange.OfVersions("v2")).Findings;
+        Assert.Contains(findings.Deciding!.Advice!.Changes, change => change.Sets(RecoveryParameters.RebuildTarget));
+        var rows = ((WordTable)ChangeSection.Of(findings)!.Slide!.Picture).Rows;
+        Assert.Equal(["Keep old data during rebuilds", "already advised", "no more"], rows[^2]);
     }
 
     /// <summary>The advice prevents these losses too, so the baseline here is V2 without it.</summary>

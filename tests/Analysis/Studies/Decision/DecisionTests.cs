@@ -6,6 +6,7 @@ namespace WalSweep.Tests.Analysis.Studies;
 [Heavy]
 public sealed class DecisionTests
 {
+    private const string _secondRule = "stop replays that outlast a rebuild (at least 5\u00a0min) or fill the device";
     private const int _scenarios = 4096;
 
     [Fact]
@@ -23,9 +24,9 @@ public sealed class DecisionTests
 
         Assert.Equal("Build V2, with two rules", title);
         MessageAssert.Fits($"replay if that beats a rebuild (needs up to {wal})", rows["Rule 1"]);
-        Assert.Equal("stop a replay only if it outlasts a rebuild or fills the device", rows["Rule 2"]);
+        Assert.Equal(_secondRule, rows["Rule 2"]);
         MessageAssert.Fits($"lost writes {Lost(ProtocolVersion.V15)} → none*; stranded replicas 1.… % → none", rows["V2 gains"]);
-        MessageAssert.Fits("nearly all of that, but accidental rebuilds … %", rows["V1.5 patched"]);
+        MessageAssert.Fits("nearly all of that; worse in accidental rebuilds (… %)", rows["V1.5 patched"]);
         MessageAssert.Fits("failover time … → … min; stalls without a control plane", rows["V2 costs"]);
         MessageAssert.Names(rows["Later"], "V2 recommended");
     }
@@ -36,7 +37,7 @@ public sealed class DecisionTests
         var findings = ReviewTests.ReportOf("my-cluster", _scenarios).Findings;
         var rows = SlideOf(findings).Rows;
         MessageAssert.Fits($"rebuild beyond {DecidingFindings.RetentionIn(findings.Deciding!.Advice!)} of missed WAL", rows["Rule 1"]);
-        Assert.Equal("stop a replay if it outlasts a rebuild", rows["Rule 2"]);
+        Assert.Equal(_secondRule, rows["Rule 2"]);
         Assert.Empty(rows.Keys.Intersect(["Set", "Upgrade"]));
     }
 
@@ -56,7 +57,7 @@ public sealed class DecisionTests
         var (title, rows) = SlideOf(ReviewTests.ReportOf("disks", _scenarios).Findings);
         MessageAssert.Fits("If you build V2, …", title);
         MessageAssert.Fits("lost writes none → 1.… %…", rows["V2 costs"]);
-        Assert.Equal("stop a replay only if it outlasts a rebuild", rows["Rule 2"]);
+        Assert.Equal(_secondRule, rows["Rule 2"]);
     }
 
     [Theory]

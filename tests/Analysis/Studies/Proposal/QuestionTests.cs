@@ -39,7 +39,8 @@ public sealed class QuestionTests
         var table = (ScoreTable)slide.Picture;
 
         var share = NumberText.Percent((double)accidents / _scenarios);
-        MessageAssert.Fits($"V1.5 rebuilds by accident in {share} of 1,500 scenarios, and V2 in none", slide.Title);
+        MessageAssert.Fits(
+            $"V2 beats V1.5 on all five questions: V1.5 rebuilds by accident in {share} of 1,500 scenarios, and V2 in none", slide.Title);
         Assert.Equal(["V1", "V1.5", "V1.5 patched", "V2"], table.Columns);
         Assert.Equal("none*", table.Lines[1].Cells[^1].Text);
         MessageAssert.Has("* a dead disk can still lose writes.", slide.Line);
@@ -64,6 +65,15 @@ public sealed class QuestionTests
     [InlineData("v1,v2_recommended", "V1 rebuilds by accident in 100 % of 300 outages, and V2 recommended in none")]
     public void The_title_follows_the_sweep(string versions, string title) => MessageAssert.Fits(
         title, QuestionSection.Of(ReviewTests.ReportOf("my-cluster", 300, ConfigChange.OfVersions(versions)).Findings)!.Heading);
+
+    [Theory]
+    [InlineData("""{ "name": "roomy", "of": "v2", "parameters": { "retention_bytes": "8GiB" } }""", "Variants have their own settings…")]
+    [InlineData("\"v2\"", "Equal settings…")]
+    public void The_line_claims_equal_settings_only_if_no_variant_has_its_own(string version, string line)
+    {
+        var findings = ReviewTests.ReportOf("my-cluster", 300, new ConfigChange("--set", "protocols", $"[\"v1_5\", {version}]")).Findings;
+        MessageAssert.Fits(line, QuestionSection.Of(findings)!.Slide!.Line);
+    }
 
     private static bool CopiesFirst(Outcome outcome) => outcome.Path > RecoveryPath.Catchup;
 

@@ -32,7 +32,7 @@ internal sealed record LatePicture(string[] Rows, List<LatePanel> Panels) : IPic
     /// <summary>The axis goes this many times beyond the largest share, to leave room for labels.</summary>
     private const double _roomAbove = 1.15;
 
-    /// <summary>An area is named in the first panel in which it has 1 % of the scenarios, and this share of the height.</summary>
+    /// <summary>An area is named in the first panel in which it has this share of the height.</summary>
     private const double _leastNamedShare = 0.04;
 
     private static readonly double[] _tops = [0.04, 0.1, 0.2, 0.4, 0.6, 0.8, 1];
@@ -99,7 +99,7 @@ internal sealed record LatePicture(string[] Rows, List<LatePanel> Panels) : IPic
         CurveArea AreaOf(string name, string style, Func<LatePoint, double> upTo, Func<LatePoint, double> thickness)
         {
             var thickest = panel.Points.MaxBy(thickness)!;
-            var leastNamed = Math.Max(Margins.Point, _leastNamedShare * up.Axis.Max);
+            var leastNamed = _leastNamedShare * up.Axis.Max;
             var label = panel == Panels.Find(one => one.Points.Max(thickness) >= leastNamed) ? name : "";
             var top = panel.Points.ConvertAll(point => new ChartPoint(point.At, upTo(point)));
             return new(top, style, label, LabelNear: new(thickest.At, thickest.Late));
