@@ -81,8 +81,8 @@ public sealed class PlotVerbTests(PlottedSweep sweep) : IClassFixture<PlottedSwe
     /// <summary>An address changes only in a restart, so the top left cell is empty.</summary>
     [Theory]
     [InlineData("caught_up", "path=catchup", "ended=completed", OutcomeColours.CaughtUp)]
-    [InlineData("caught_up", "outage>1s", "ended!=completed", "#000000")]
-    [InlineData("recovery_p99", "outage>1s", "ended!=completed", "#000000")]
+    [InlineData("caught_up", "outage>1s", "ended!=completed", OutcomeColours.Harm)]
+    [InlineData("recovery_p99", "outage>1s", "ended!=completed", OutcomeColours.Harm)]
     public void Cells_have_the_colour_of_their_value_and_empty_ones_are_white(string show, string filter, string ending, string colour)
     {
         var figure = SweepPlot.Draw(sweep.Root, new()

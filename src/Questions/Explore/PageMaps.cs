@@ -54,12 +54,10 @@ internal static class PageMaps
         maps["looks"] = Json(RegionPicture.Looks, pictures[0].Legend);
         maps["panels"] = List(config.Protocols.Index(), at => (JsonNode?)DotAxis.WhyOff(config, at.Item, x, y) ?? Json(pictures[at.Index]));
 
-        // The blends of blue and sand are the same on a dark page, so the squares on them stay black.
         maps["stranded"] = new JsonObject
         {
             ["label"] = pictures[0].StrandedLegend,
-            ["fill"] = new JsonArray(
-                OutcomeColours.NotRecovered(isDark: false), OutcomeColours.NotRecovered(isDark: subject != OutcomeKind.CaughtUp)),
+            ["fill"] = new JsonArray(OutcomeColours.Harm, OutcomeColours.Harm),
             ["paths"] = List(pictures, picture => PathOf(picture.Stranded())),
         };
         var outside = pictures[0].Cells.Outside.Total;

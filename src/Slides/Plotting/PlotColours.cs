@@ -6,11 +6,11 @@ using Palette = WalSweep.Analysis.Charts.Palette;
 
 namespace WalSweep.Slides;
 
-/// <summary>The colours of a plot's cells. Blue, sand and black mean only the three outcomes, and white means no rows.</summary>
+/// <summary>The colours of a plot's cells. Blue, sand and red mean only the three outcomes, and white means no rows.</summary>
 internal static class PlotColours
 {
     internal static readonly Color CaughtUp = Color.FromHex(OutcomeColours.CaughtUp), Rebuilt = Color.FromHex(OutcomeColours.Rebuilt);
-    internal static readonly Color NotRecovered = Color.FromHex(OutcomeColours.NotRecovered(isDark: false));
+    internal static readonly Color NotRecovered = Color.FromHex(OutcomeColours.Harm);
     internal static readonly Color Zero = Color.FromSKColor(SlideTheme.GridLine), Grey = Color.FromHex(Palette.Grey);
 
     internal static readonly (PlotMeasure Outcome, Swatch Swatch)[] Outcomes =
@@ -20,18 +20,11 @@ internal static class PlotColours
         (PlotMeasure.NotRecovered, new(NotRecovered, "never recovers")),
     ];
 
-    // From ColorBrewer's RdPu, PRGn and Reds, which suit colour-blind readers.
-    private static readonly Color[] _amounts = Color.FromHex(["#fde0dd", "#fa9fb5", "#dd3497", "#7a0177"]);
-    private static readonly Color[] _differences = [Color.FromHex("#762a83"), Zero, Color.FromHex("#1b7837")];
-    private static readonly Color[] _losses = Color.FromHex(["#fc9272", "#ef3b2c", "#a50f15"]);
-    private static readonly Color[] _greys = [Color.FromHex("#b0b0b0"), NotRecovered];
-
     internal static IColormap ScaleOf(PlotPlan plan) => plan.Measure switch
     {
-        _ when plan.Baseline is not null => new CustomInterpolated(_differences),
-        { Measure.IsShare: false } => new CustomInterpolated(_amounts),
-        _ when plan.Measure == PlotMeasure.NotRecovered => new FailureColours(_greys),
-        _ when plan.Measure.IsFailure => new FailureColours(_losses),
+        _ when plan.Baseline is not null => new CustomInterpolated(Color.FromHex(OutcomeColours.Differences)),
+        { Measure.IsShare: false } => new CustomInterpolated(Color.FromHex(OutcomeColours.Amounts)),
+        _ when plan.Measure.IsFailure => new FailureColours(Color.FromHex(OutcomeColours.Failures)),
         _ when plan.Measure == PlotMeasure.Rebuilt => new CustomInterpolated([CaughtUp, Rebuilt]),
         _ => new CustomInterpolated([Rebuilt, CaughtUp]),
     };

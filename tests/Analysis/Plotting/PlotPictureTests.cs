@@ -11,6 +11,8 @@ namespace WalSweep.Tests.Analysis.Plotting;
 public sealed class PlotPictureTests(PlottedSweep sweep, FaultSweep faults)
     : IClassFixture<PlottedSweep>, IClassFixture<FaultSweep>, IDisposable
 {
+    private static readonly SKColor _red = SKColor.Parse(OutcomeColours.Harm);
+
     private readonly TemporaryFolder _folder = new();
 
     public void Dispose() => _folder.Dispose();
@@ -20,16 +22,16 @@ public sealed class PlotPictureTests(PlottedSweep sweep, FaultSweep faults)
     [InlineData("rebuilt", "durability", 1)]
     [InlineData("outcome", "durability", 1)]
     [InlineData("outcome", null, 0.8)]
-    public void The_black_area_is_the_share_not_recovered(string show, string? up, double filled)
+    public void The_red_area_is_the_share_not_recovered(string show, string? up, double filled)
     {
         var counts = sweep.Count(new() { Across = "restarted", Up = up, Show = show, Protocols = ["v2"] });
         var figure = PlotFigure.Of(counts, null);
         using var picture = SKBitmap.Decode(figure.ToFile(".png"));
         var panel = figure.Multiplot.Subplots.GetPlot(1).LastRender.DataRect;
-        var blackShare = picture.Pixels.Count(pixel => pixel == SKColors.Black) / (panel.Width * panel.Height * filled);
+        var redShare = picture.Pixels.Count(pixel => pixel == _red) / (panel.Width * panel.Height * filled);
         var shares = counts.AllCellsOf(0).Select(cell => counts.ShareOf(PlotMeasure.NotRecovered, [cell]));
         var expected = shares.Average(share => up is null || StrandedSquare.IsDrawn(share) ? share : 0);
-        Assert.InRange(blackShare / expected, 0.95, 1.05);
+        Assert.InRange(redShare / expected, 0.95, 1.05);
     }
 
     [Theory]
@@ -119,7 +121,7 @@ public sealed class PlotPictureTests(PlottedSweep sweep, FaultSweep faults)
         var corners = Enumerable.Range(1, 8).Select(edge => figure.Multiplot.Subplots.GetPlot(1).GetPixel(new(edge / 8.0, 0)));
         var expected = Enumerable.Range(0, 8).Select(cell => StrandedSquare.IsDrawn(counts.ShareOf(PlotMeasure.NotRecovered, [cell])));
         Assert.Contains(true, expected);
-        Assert.Equal(expected, corners.Select(at => picture.GetPixel((int)at.X - 4, (int)at.Y - 4) == SKColors.Black));
+        Assert.Equal(expected, corners.Select(at => picture.GetPixel((int)at.X - 4, (int)at.Y - 4) == _red));
     }
 
     [Fact]

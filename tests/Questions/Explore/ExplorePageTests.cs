@@ -213,21 +213,22 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
 
     [BrowserFact]
     [Nightly]
-    public Task The_map_of_catch_ups_is_black_where_replicas_do_not_recover() =>
+    public Task The_map_of_catch_ups_is_red_where_replicas_do_not_recover() =>
         UseAsync(["bursty", "--set", "count=2000", "--set", "catchup_rate=2k/s", "--set", "rebuild_tail=held"], async (page, _) =>
     {
         await page.SelectOptionAsync("#view", "caught_up");
         await SettleAsync(page);
         MessageAssert.Names(await TextAsync(page, "#legend"), "never recovers");
-        var blackPercent = await page.Locator("canvas").Nth(2).EvaluateAsync<double>("""
-            async map => {
+        var redPercent = await page.Locator("canvas").Nth(2).EvaluateAsync<double>("""
+            async (map, [red, green, blue]) => {
               const plot = (await import("./maps.js")).plotOf(map);
               const pixels = new Uint32Array(map.getContext("2d").getImageData(0, 0, map.width, map.height).data.buffer);
-              return 100 * pixels.filter(pixel => pixel === 0xff000000).length / (plot.width * plot.height);
+              const opaque = 0xff000000 + (blue << 16 | green << 8 | red);
+              return 100 * pixels.filter(pixel => pixel === opaque).length / (plot.width * plot.height);
             }
-            """);
+            """, Array.ConvertAll(Convert.FromHexString(OutcomeColours.Harm[1..]), channel => (int)channel));
         var stranded = await TextAsync(page, ".map:nth-child(3) dt:text('never recovers') + dd b");
-        Assert.InRange(blackPercent / double.Parse(stranded.TrimEnd('%'), CultureInfo.InvariantCulture), 0.8, 1.2);
+        Assert.InRange(redPercent / double.Parse(stranded.TrimEnd('%'), CultureInfo.InvariantCulture), 0.8, 1.2);
     });
 
     [BrowserFact]

@@ -11,7 +11,7 @@ internal static class TerminalMap
     private const string _gap = "   ", _plainColour = "\e[0m";
 
     /// <summary>By <see cref="OutcomeRegion"/>. The colours are the page's blue, sand and red in the palette of 256.</summary>
-    private static readonly (char Letter, string Colour)[] _looks = [('█', "\e[38;5;32m"), ('░', "\e[38;5;179m"), ('x', "\e[38;5;166m")];
+    private static readonly (char Letter, string Colour)[] _looks = [('█', "\e[38;5;32m"), ('░', "\e[38;5;179m"), ('x', "\e[38;5;161m")];
 
     /// <summary>
     /// Empty if the sweep has no map. Panels that do not fit side by side go below each other. The lines have no control characters

@@ -32,7 +32,7 @@ public sealed class ColourBlindnessTests
     {
         var kinds = Enumerable.Range(0, PointKind.CutOff).Select(kind => (kind, ClusterLooks.OfPoints[kind].Fill(isDark))).ToList();
         Assert.Equal(
-            [OutcomeColours.CaughtUp, OutcomeColours.Rebuilt, OutcomeColours.RebuiltByAccident, OutcomeColours.NotRecovered(isDark)],
+            [OutcomeColours.CaughtUp, OutcomeColours.Rebuilt, OutcomeColours.RebuiltByAccident, OutcomeColours.Harm],
             OutcomeKinds.All.Select(outcomeKind => ClusterLooks.OfPoints[2 * (int)outcomeKind].Fill(isDark)));
         Assert.InRange(Least(kinds, (one, other) => AreOtherOutcomes(PointKind.OutcomeOf(one), PointKind.OutcomeOf(other))), 25, 100);
         Assert.InRange(Least(kinds, (one, other) => one != other), 14, 100);

@@ -7,12 +7,25 @@ public sealed partial class ThemeTests
     [Fact]
     public void Colours_are_defined_only_in_the_palette()
     {
+        string[] projects = ["src/Analysis", "src/Slides", "src/Questions"];
         string[] files =
         [
-            .. Directory.EnumerateFiles(Golden.PathOf(Path.Combine("src", "Analysis")), "*.cs", SearchOption.AllDirectories)
+            .. projects.SelectMany(project => Directory.EnumerateFiles(Golden.PathOf(project), "*.cs", SearchOption.AllDirectories))
                 .Where(file => ColourRule().IsMatch(File.ReadAllText(file))),
         ];
         Assert.Equal(["OutcomeColours.cs", "Palette.cs"], files.Select(Path.GetFileName).Order(StringComparer.Ordinal));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Red_means_never_recovers_on_every_map(bool isDark)
+    {
+        var looks = ClusterLooks.OfPoints.Concat(ClusterLooks.OfChoices).ToLookup(look => look.Label == "never recovers");
+        Assert.Equal([OutcomeColours.Harm, OutcomeColours.Harm], looks[true].Select(look => look.Fill(isDark)));
+        Assert.Contains($".{DeckStyles.Harm}{{fill:{OutcomeColours.Harm}}}", Theme.Rules(isDark), StringComparison.Ordinal);
+        static bool IsRed(string colour) => SkiaSharp.SKColor.Parse(colour) is { Hue: < 30 or > 340 } seen && seen.Red != seen.Green;
+        Assert.DoesNotContain(looks[false], look => IsRed(look.Fill(isDark)));
     }
 
     [Fact]

@@ -32,15 +32,15 @@ internal static class DeckStyles
         .ws .{{Harm}}{fill:{{OutcomeColours.Harm}}}
         .ws .{{LightHarm}}{fill:{{Theme.OnGround(OutcomeColours.Harm, 45, isDark)}}}
         .ws .{{Blue}}{fill:{{Palette.BlueLine(isDark)}}}
-        .ws .deck-red-text{fill:{{(isDark ? Palette.VermillionText(isDark) : OutcomeColours.Harm)}}}
+        .ws .deck-red-text{fill:{{(isDark ? OutcomeColours.HarmOnDark : OutcomeColours.Harm)}}}
         .ws .{{OnDark}}{fill:{{Palette.Black(isDark: true)}}}
         .ws .{{OnLight}}{fill:{{Palette.Black(isDark: false)}}}
         .ws .{{Dot}}{fill:{{Palette.Ink(isDark)}}}
-        .ws .{{TooSoon}}{fill:{{(isDark ? Palette.VermillionText(isDark) : OutcomeColours.RebuiltTooSoon)}}}
+        .ws .{{TooSoon}}{fill:{{(isDark ? OutcomeColours.RebuiltTooSoonOnDark : OutcomeColours.RebuiltTooSoon)}}}
         .ws .{{TooLong}}{fill:{{(isDark ? Palette.PurpleLine(isDark) : OutcomeColours.ReplayedTooLong)}}}
         .ws .{{Guide}}{fill:none;stroke:{{Palette.Muted(isDark)}};stroke-width:1.5px;stroke-dasharray:6 4}
         .ws .{{Tick}}{fill:none;stroke:{{Palette.GreenLine(isDark)}};stroke-width:2px}
-        .ws .{{Cross}}{fill:none;stroke:{{(isDark ? Palette.VermillionText(isDark) : OutcomeColours.Harm)}};stroke-width:2px}
+        .ws .{{Cross}}{fill:none;stroke:{{(isDark ? OutcomeColours.HarmOnDark : OutcomeColours.Harm)}};stroke-width:2px}
         .ws .{{BestGround}}{fill:{{Theme.OnGround(Palette.GreenLine(isDark), 18, isDark)}}}
         .ws .{{WorstGround}}{fill:{{Theme.OnGround(OutcomeColours.Harm, isDark ? 35 : 16, isDark)}}}
         .ws .{{Edge}}{fill:none;stroke:{{Palette.Black(isDark: false)}};stroke-width:2px}

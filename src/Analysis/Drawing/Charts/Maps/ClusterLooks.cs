@@ -10,8 +10,7 @@ internal static class ClusterLooks
         .. Pair(OutcomeKind.CaughtUp, "caught up", OutcomeColours.CaughtUp, OutcomeColours.CaughtUpSlowed),
         .. Pair(OutcomeKind.RebuiltByDecision, "rebuilt", OutcomeColours.Rebuilt, OutcomeColours.RebuiltSlowed),
         .. Pair(OutcomeKind.RebuiltByAccident, "rebuilt", OutcomeColours.RebuiltByAccident, OutcomeColours.RebuiltByAccidentSlowed),
-        new("not-recovered", OutcomeKinds.Label(OutcomeKind.NotRecovered),
-            OutcomeColours.NotRecovered(isDark: false), OutcomeColours.NotRecovered(isDark: true))
+        new("not-recovered", OutcomeKinds.Label(OutcomeKind.NotRecovered), OutcomeColours.Harm, OutcomeColours.Harm)
         {
             Names = [OutcomeKinds.Label(OutcomeKind.NotRecovered)],
         },
@@ -24,7 +23,7 @@ internal static class ClusterLooks
         Look("rebuilds", OutcomeColours.Rebuilt),
         Look("rebuilds\ntoo soon", OutcomeColours.RebuiltTooSoon, "too soon"),
         Look("replays\ntoo long", OutcomeColours.ReplayedTooLong, "too long"),
-        Look("never\nrecovers", OutcomeColours.NotRecovered(isDark: false)) with { Dark = OutcomeColours.NotRecovered(isDark: true) },
+        Look("never\nrecovers", OutcomeColours.Harm),
         OfPoints[PointKind.CutOff],
     ];
 

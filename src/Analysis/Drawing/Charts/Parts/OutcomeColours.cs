@@ -12,13 +12,24 @@ internal static class OutcomeColours
     internal const string RebuiltByAccident = "#a87400";
 
     /// <summary>The same outcomes where writes were held up.</summary>
-    internal const string CaughtUpSlowed = "#9cc4e8", RebuiltSlowed = "#d4a53f", RebuiltByAccidentSlowed = "#755000";
+    internal const string CaughtUpSlowed = "#9cc4e8", RebuiltSlowed = "#d4a53f", RebuiltByAccidentSlowed = "#b4a27a";
 
-    /// <summary>The two wrong choices. The purple is dark, because a lighter one looks blue to colour-blind readers.</summary>
-    internal const string RebuiltTooSoon = "#c84e0c", ReplayedTooLong = "#5c1667";
+    /// <summary>The two wrong choices. Neither is red, because both replicas recover.</summary>
+    internal const string RebuiltTooSoon = "#bf6f00", ReplayedTooLong = "#5c1667";
 
-    /// <summary>On the deck's pictures: replicas that never recover, and lost writes.</summary>
-    internal const string Harm = "#b3400f";
+    /// <summary>
+    /// Red is a replica that never recovers, or another failure such as lost writes. It is crimson, because a warmer red looks brown to
+    /// colour-blind readers.
+    /// </summary>
+    internal const string Harm = "#b01030";
 
-    internal static string NotRecovered(bool isDark) => Palette.Black(isDark);
+    /// <summary>Text and thin lines need lighter shades on a dark page.</summary>
+    internal const string HarmOnDark = "#ff7a8c", RebuiltTooSoonOnDark = "#f0a030";
+
+    /// <summary>The steps of a plot's scales for amounts and for differences. They are from ColorBrewer's Purples and PRGn.</summary>
+    internal static readonly string[] Amounts = ["#efedf5", "#9e9ac8", "#3f007d"];
+    internal static readonly string[] Differences = ["#762a83", Palette.GridLine(isDark: false), "#1b7837"];
+
+    /// <summary>The steps of the scale for a failure's share. Even the first is clearly red, so that a single failure shows.</summary>
+    internal static readonly string[] Failures = [Theme.OnGround(Harm, 35, isDark: false), Harm];
 }
