@@ -205,16 +205,6 @@ internal readonly record struct OutcomeCounts(long CaughtUp, long RebuiltByDecis
 {
     public long Total => CaughtUp + RebuiltByDecision + RebuiltByAccident + NotRecovered;
 
-    /// <summary>The most frequent outcome; ties go to the first in <see cref="OutcomeKind"/>. Meaningless in an empty cell.</summary>
-    public OutcomeKind Dominant
-    {
-        get
-        {
-            var counts = this;
-            return OutcomeKinds.All.MaxBy(outcome => counts[outcome]);
-        }
-    }
-
     internal long Rebuilt => RebuiltByDecision + RebuiltByAccident;
 
     internal OutcomeCounts Plus(OutcomeCounts other) => new(

@@ -14,16 +14,19 @@ internal static class MapHoverTexts
         CellField[] fields =
         [
             new("scenarios") { JoinsLine = true }, new(Measure.CaughtUp.Heading), new("rebuilt") { JoinsLine = true },
-            new(Measure.NotRecovered.Heading),
-            new("typical", $"{replay} --scenario ", $" --protocol {panel.Version.Name}", IsCommand: true),
+            new(Measure.NotRecovered.Heading), new("example"),
+            new("replay", $"{replay} --scenario ", $" --protocol {panel.Version.Name}", IsCommand: true),
         ];
         var cells = panel.Cells.WithLargeCells();
-        var examples = new Lazy<string?[,]>(() => Examples(panel, cells));
+        var examples = new Lazy<RegionTrial?[,]>(() => Examples(panel, cells));
         string[]? ValuesAt(int x, int y)
         {
             var cell = cells[x, y];
             long[] counts = [cell.Total, cell.CaughtUp, cell.Rebuilt, cell.NotRecovered];
-            return cell.Total == 0 ? null : [.. Array.ConvertAll(counts, NumberText.Count), examples.Value[x, y] ?? ""];
+            string[] example = examples.Value[x, y] is { } trial
+                ? [OutcomeRegions.NameOf(OutcomeRegions.OfTrial(trial.OutcomeKind)), $"{trial.Scenario}"]
+                : ["", ""];
+            return cell.Total == 0 ? null : [.. Array.ConvertAll(counts, NumberText.Count), .. example];
         }
 
         var name = retention is null ? panel.Version.Label : $"{panel.Version.Label}, {retention.Size}";
@@ -32,19 +35,36 @@ internal static class MapHoverTexts
 
     internal static bool HasExamples(RegionPanel panel) => panel.Version.IsBuiltIn && panel.Sampled.Count > 0;
 
-    /// <summary>For each cell, the number of the first sampled scenario that has its commonest outcome.</summary>
-    private static string?[,] Examples(RegionPanel panel, OutcomeGrid cells)
+    /// <summary>For each cell, the first sampled trial with the outcome that its colour shows.</summary>
+    private static RegionTrial?[,] Examples(RegionPanel panel, OutcomeGrid cells)
     {
-        var examples = new string?[cells.X.CellCount, cells.Y.CellCount];
+        var shown = ShownIn(panel, cells);
+        var examples = new RegionTrial?[cells.X.CellCount, cells.Y.CellCount];
         foreach (var (trial, across, up) in HasExamples(panel) ? panel.Sampled : [])
         {
             var (x, y) = (cells.X.CellOf(across), cells.Y.CellOf(up));
-            if (x >= 0 && y >= 0 && examples[x, y] is null && cells[x, y].Dominant == trial.OutcomeKind)
+            if (x >= 0 && y >= 0 && shown[x, y] == OutcomeRegions.OfTrial(trial.OutcomeKind))
             {
-                examples[x, y] = $"{trial.Scenario}";
+                examples[x, y] ??= trial;
             }
         }
 
         return examples;
+    }
+
+    /// <summary>The colours have finer cells than the pointer. Any red part counts, because that is what a reader points at.</summary>
+    private static OutcomeRegion?[,] ShownIn(RegionPanel panel, OutcomeGrid cells)
+    {
+        var shown = new CellNumbers(cells.X, cells.Y).Each((x, y) => OutcomeRegions.Of(cells[x, y]));
+        var fine = panel.Cells;
+        foreach (var (x, y) in PlotArea.CellsOf(fine.X, fine.Y))
+        {
+            if (panel.RegionOf(x, y) == OutcomeRegion.NeverRecovers)
+            {
+                shown[x * cells.X.CellCount / fine.X.CellCount, y * cells.Y.CellCount / fine.Y.CellCount] = OutcomeRegion.NeverRecovers;
+            }
+        }
+
+        return shown;
     }
 }

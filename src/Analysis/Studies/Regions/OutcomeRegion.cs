@@ -23,6 +23,13 @@ internal static class OutcomeRegions
         _ => cell.CaughtUp > cell.Rebuilt ? OutcomeRegion.CatchesUp : OutcomeRegion.Rebuilds,
     };
 
+    internal static OutcomeRegion OfTrial(OutcomeKind trial) => trial switch
+    {
+        OutcomeKind.CaughtUp => OutcomeRegion.CatchesUp,
+        OutcomeKind.NotRecovered => OutcomeRegion.NeverRecovers,
+        _ => OutcomeRegion.Rebuilds,
+    };
+
     /// <summary>The share of a map's scenarios that have their cell's commonest outcome.</summary>
     internal static double ExplainedShare(OutcomeGrid grid) => (double)grid.Each.Sum(Commonest) / grid.Inside.Total;
 

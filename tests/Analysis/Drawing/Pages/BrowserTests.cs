@@ -236,7 +236,7 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
         string EdgeOf(string axis, int cell) => grid.GetProperty(axis).GetProperty("edges")[cell].GetString()!;
         MessageAssert.InOrder(
             card, "V2", EdgeOf("x", column), EdgeOf("y", row), "scenarios", values[0], "caught up", values[1],
-            "rebuilt", values[2], $"--scenario {values[4]} --protocol v2");
+            "rebuilt", values[2], "example", values[4], $"--scenario {values[5]} --protocol v2");
     }
 
     private static async Task<string[]> Shown(OpenPage opened, string parts) => await opened.Page.EvaluateAsync<string[]>(

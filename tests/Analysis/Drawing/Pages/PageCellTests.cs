@@ -37,16 +37,33 @@ public sealed class PageCellTests
             Assert.Equal(
                 ($"{caughtUp}", $"{cell.Count() - caughtUp - stranded}", $"{stranded}"),
                 (card["caught up"], card["rebuilt"], card["never recovers"]));
-            if (card["typical"].Length > 0)
+            if (card["replay"].Length > 0)
             {
-                var example = trials[int.Parse(card["typical"], CultureInfo.InvariantCulture)];
+                var example = trials[int.Parse(card["replay"], CultureInfo.InvariantCulture)];
                 Assert.Equal(cell.Key, (example.X, example.Y));
-                Assert.Equal(cell.CountBy(trial => trial.Kind).Max(count => count.Value), cell.Count(one => one.Kind == example.Kind));
+                var colour = caughtUp > cell.Count() - caughtUp - stranded ? "catches up" : "rebuilds";
+                Assert.Equal(5 * stranded > cell.Count() ? "never recovers" : colour, card["example"]);
+                Assert.Equal(card["example"], OutcomeRegions.NameOf(OutcomeRegions.OfTrial(example.Kind)));
                 examples++;
             }
         }
 
         Assert.InRange(examples, 100, _count);
+    }
+
+    /// <summary>One fine cell is red, with 30 %. The pointer's cell has four fine ones, so most of its replicas catch up.</summary>
+    [Fact]
+    public void A_red_cell_replays_a_scenario_that_never_recovers()
+    {
+        var x = new Axis("x", "x", AxisUnit.None, AxisScale.Linear, 0, 48, 48);
+        var y = new Axis("y", "y", AxisUnit.None, AxisScale.Linear, 0, 36, 36);
+        var cells = new OutcomeGrid(x, y, (column, row) => (column, row) == (3, 5) ? new(70, 0, 0, 30) : new(100, 0, 0, 0));
+        static PlacedTrial Sampled(int scenario, OutcomeKind kind) => new(new(scenario, default, kind, WritesStopped: false), 3.5, 5.5);
+        var panel = new RegionPanel(ProtocolVersion.V15, cells)
+        {
+            Sampled = [Sampled(7, OutcomeKind.CaughtUp), Sampled(8, OutcomeKind.NotRecovered)],
+        };
+        Assert.Equal(["never recovers", "8"], MapHoverTexts.Of(panel, retention: null, "replay").ValuesAt(1, 2)!.TakeLast(2));
     }
 
     private static List<Trial> TrialsOf(ProtocolVersion version, CellGrid grid)

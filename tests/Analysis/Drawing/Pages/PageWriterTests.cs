@@ -209,7 +209,7 @@ public sealed class PageWriterTests
                 {
                     filled++;
                     Assert.Equal(
-                        [$"{counts.Total}", $"{counts.CaughtUp}", $"{counts.Rebuilt}", $"{counts.NotRecovered}", ""],
+                        [$"{counts.Total}", $"{counts.CaughtUp}", $"{counts.Rebuilt}", $"{counts.NotRecovered}", "", ""],
                         cells[i].EnumerateArray().Select(value => value.GetString()));
                 }
             }

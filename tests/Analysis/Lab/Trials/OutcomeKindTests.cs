@@ -25,12 +25,4 @@ public sealed class OutcomeKindTests
                 Assert.Equal(OutcomeKind.NotRecovered, OutcomeKinds.Of(ended, path, isExplicit: true)));
         }
     }
-
-    [Fact]
-    public void The_dominant_outcome_is_the_most_frequent_and_the_first_wins_a_tie()
-    {
-        Assert.Equal(OutcomeKind.NotRecovered, new OutcomeCounts(1, 2, 3, 4).Dominant);
-        Assert.Equal(OutcomeKind.RebuiltByDecision, new OutcomeCounts(2, 5, 5, 1).Dominant);
-        Assert.Equal(OutcomeKind.CaughtUp, new OutcomeCounts(5, 5, 5, 5).Dominant);
-    }
 }
