@@ -55,16 +55,17 @@ public sealed class ChartPlotTests
         using var picture = SKBitmap.Decode(Slide.ToPng(new(400, 400), target => canvas.Render(target, new(400, 400))));
         Assert.All(
             [0.05, 0.15, 0.25, 0.35, 0.5],
-            x => Assert.Equal(SKColor.Parse(looks[KindAt(x, 0.5)].Light), picture.GetPixel((int)(400 * x), 200)));
+            x => Assert.Equal(SKColor.Parse(looks[KindAt(x, 0.5)].Colour), picture.GetPixel((int)(400 * x), 200)));
     }
 
     /// <summary>A viewer smooths the edges of each shape, so the page would shine through between cells that only touch.</summary>
     [Fact]
     public void In_a_PDF_every_border_between_cells_lies_inside_a_filled_shape()
     {
-        var cells = new OutcomeGrid(_outage.CutEvenly(3), _share.CutEvenly(3), (x, y) => new((x + y + 1) % 2, (x + y) % 2, 0, 0));
-        var map = new OutcomeMap([new(Retention: null, [new RegionPanel(ProtocolVersion.V2, cells)])]);
-        var pdf = Slide.ToPdf("", [Slide.Of("Title", "", map)]);
+        var area = new PlotArea(new(100, 100, 300, 300), _outage.CutEvenly(3), _share.CutEvenly(3));
+        using var canvas = new PlotCanvas(scale: 1);
+        canvas.Cells(area, (x, y) => (x + y) % 2 == 0 ? DeckStyles.CatchesUp : DeckStyles.Rebuilds);
+        var pdf = Slide.ToPdf("", new(500, 500), [page => canvas.Render(page, new(500, 500))]);
         using var document = UglyToad.PdfPig.PdfDocument.Open(pdf);
         var shapes = document.GetPage(1).Paths.Where(path => path.IsFilled && path.FillColor?.ToRGBValues() is (_, > 0.3 and < 0.9, _))
             .Select(path => path.GetBoundingRectangle()!.Value).ToList();

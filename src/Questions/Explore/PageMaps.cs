@@ -90,8 +90,8 @@ internal static class PageMaps
     private static JsonArray Json(IEnumerable<RegionLook> looks, IEnumerable<RegionLook> inLegend) => List(looks, look => new JsonObject
     {
         ["label"] = inLegend.Contains(look) ? look.Label : null,
-        ["fill"] = new JsonArray(look.Light, look.Dark),
-        ["ink"] = new JsonArray(look.Ink(isDark: false), look.Ink(isDark: true)),
+        ["fill"] = new JsonArray(look.Colour, look.Colour),
+        ["ink"] = new JsonArray(look.Ink(), look.Ink()),
     });
 
     private static JsonObject Json(TracedMap map) => Json(map.Regions, map.Edges, map.Labels);

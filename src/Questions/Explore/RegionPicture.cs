@@ -21,7 +21,7 @@ internal sealed record RegionPicture(OutcomeGrid Cells, BoxPx Box, OutcomeKind S
     internal static IReadOnlyList<RegionLook> Looks { get; } =
     [
         .. Enumerable.Range(Rebuilt, CaughtUp + 1).Select(Blend),
-        new("recovered", "recovered", Palette.GridLine(isDark: false), Palette.GridLine(isDark: true)),
+        new("recovered", "recovered", Palette.GridLine(isDark: false)),
     ];
 
     internal PlotArea Area => new(Box, Cells.X, Cells.Y);
@@ -56,15 +56,15 @@ internal sealed record RegionPicture(OutcomeGrid Cells, BoxPx Box, OutcomeKind S
     {
         if (Subject != OutcomeKind.NotRecovered)
         {
-            labels.Add(Place(new("catches up", default, new(1, 0), CaughtUp, IsOfEdge: false), labels));
-            labels.Add(Place(new("rebuilds", default, new(1, 0), Rebuilt, IsOfEdge: false), labels));
+            labels.Add(Place(new("catches up", default, new(1, 0), CaughtUp, IsOfEdge: false, MapLabel.UsualPx), labels));
+            labels.Add(Place(new("rebuilds", default, new(1, 0), Rebuilt, IsOfEdge: false, MapLabel.UsualPx), labels));
         }
     }
 
     private static RegionLook Blend(int step)
     {
         var colour = Theme.Blend(OutcomeColours.CaughtUp, 100 * step / CaughtUp, OutcomeColours.Rebuilt);
-        return new(FormattableString.Invariant($"blend{step}"), step == CaughtUp ? "caught up" : "rebuilt", colour, colour);
+        return new(FormattableString.Invariant($"blend{step}"), step == CaughtUp ? "caught up" : "rebuilt", colour);
     }
 
     private MapLabel[]? Place(MapLabel name, MapLabels labels)
@@ -88,7 +88,7 @@ internal sealed record RegionPicture(OutcomeGrid Cells, BoxPx Box, OutcomeKind S
     /// <summary>"Catches up" starts from the lower left corner, and "rebuilds" from the upper right.</summary>
     private IEnumerable<BoxPx> PlacesFor(MapLabel name)
     {
-        const double HeightPx = 2 * MapLabel.RadiusPx;
+        const double HeightPx = MapLabel.UsualPx + 1;
         const int Places = (_stepsAcross + 1) * (_stepsAcross + 1);
         var room = Box.Grown(-_insetPx);
         var fits = name.WidthPx <= room.Width && room.Height >= HeightPx;

@@ -11,6 +11,9 @@ internal sealed class OutcomeGrid
 
     private const int _leastCellsOnAxis = 3, _mostLargeCells = 32 * 18;
 
+    /// <summary>With fewer cells across a range, a cell's border can lie far from the true edge.</summary>
+    private const int _leastFineCells = 6;
+
     private readonly OutcomeCounts[,] _cells;
 
     /// <summary><paramref name="cellAt"/> takes a column and a row. For −1, it gives the scenarios that are in no cell.</summary>
@@ -30,6 +33,9 @@ internal sealed class OutcomeGrid
 
     /// <summary>The scenarios that lie beyond an axis, or have no value on it.</summary>
     internal OutcomeCounts Outside { get; }
+
+    /// <summary>Whether its few scenarios fill only cells that are too large to show where an edge is.</summary>
+    internal bool IsCoarse => HasFewCells(X) || HasFewCells(Y);
 
     internal OutcomeCounts All => Inside.Plus(Outside);
 
@@ -89,6 +95,8 @@ internal sealed class OutcomeGrid
             column < 0 ? Outside : Within(column * wide, (column + 1) * wide, row * high, (row + 1) * high);
         return wide * high == 1 ? this : new(X.Merged(wide), Y.Merged(high), Block);
     }
+
+    private static bool HasFewCells(Axis axis) => !axis.HasListedValues && axis.CellCount < _leastFineCells;
 
     private static bool CanMerge(Axis axis, int cells) =>
         !axis.HasListedValues && axis.CellCount % cells == 0 && axis.CellCount / cells >= _leastCellsOnAxis;

@@ -20,14 +20,21 @@ internal sealed record Outlines(List<Outline> Regions, List<Edge> Edges, int Cel
     internal const double ShortestNamedEdge = 0.05;
 
     /// <summary>Traces the kinds 0 to 14 over <paramref name="cells"/> × <paramref name="cells"/> points, a multiple of 32.</summary>
-    internal static Outlines Trace(int cells, Func<double, double, int> kindAt)
+    /// <remarks>The centres of a <paramref name="known"/> grid are searched too, so that no region with one of them is missed.</remarks>
+    internal static Outlines Trace(int cells, Func<double, double, int> kindAt, (int Columns, int Rows) known = default)
     {
         var marks = ArrayPool<byte>.Shared.Rent(cells * cells);
         Array.Clear(marks, 0, cells * cells);
-        var outlines = new Tracer(cells, kindAt, marks).Run();
+        var outlines = new Tracer(cells, kindAt, marks).Run(known.Columns, known.Rows);
         ArrayPool<byte>.Shared.Return(marks);
         return outlines;
     }
+
+    /// <summary>The same regions under other kinds. Neighbours that get the same kind have no edge between them.</summary>
+    internal Outlines Regrouped(Func<int, int> kindOf) => new(
+        Regions.ConvertAll(region => region with { Kind = kindOf(region.Kind) }),
+        [.. Edges.Select(edge => new Edge(kindOf(edge.Left), kindOf(edge.Right), edge.Points)).Where(edge => edge.Left != edge.Right)],
+        Cells);
 
     /// <summary>The kind that is drawn at a point; −1 outside the square.</summary>
     internal int KindAt(double x, double y)
@@ -125,7 +132,7 @@ internal sealed record Outlines(List<Outline> Regions, List<Edge> Edges, int Cel
         private readonly List<Outline> _regions = [];
         private readonly List<Edge> _edges = [];
 
-        public Outlines Run()
+        public Outlines Run(int columns, int rows)
         {
             var coarse = Math.Min(_coarseStep, cells / _leastCoarseLines);
             for (var line = 0; line <= cells; line += coarse)
@@ -135,6 +142,15 @@ internal sealed record Outlines(List<Outline> Regions, List<Edge> Edges, int Cel
                 {
                     Search(from, at, Math.Min(from + step, cells - 1), at);
                     Search(at, from, at, Math.Min(from + step, cells - 1));
+                }
+            }
+
+            int CentreOf(int cell, int count) => (int)((cell + 0.5) * cells / count);
+            for (var row = 0; row < rows; row++)
+            {
+                for (var column = 1; column < columns; column++)
+                {
+                    Search(CentreOf(column - 1, columns), CentreOf(row, rows), CentreOf(column, columns), CentreOf(row, rows));
                 }
             }
 

@@ -106,7 +106,13 @@ internal sealed record FirstMap(SweepFindings Findings) : IStudy<RegionMap?>
         }
 
         var visible = traced.NamedEdges.Where(edge => 2 * edge.Points.Count(Separates) > edge.Points.Count);
-        return panel with { Edges = [.. visible.Select(edge => new RegionEdge(edge.Words.Label, edge.Points))] };
+        static int RegionOf(int kind) =>
+            kind == PointKind.CutOff ? CountedOutlines.Blank : (int)OutcomeRegions.OfTrial(PointKind.OutcomeOf(kind));
+        return panel with
+        {
+            Traced = traced.Outlines.Regrouped(RegionOf),
+            Edges = [.. visible.Select(edge => new RegionEdge(edge.Words.Label, edge.Points))],
+        };
     }
 }
 

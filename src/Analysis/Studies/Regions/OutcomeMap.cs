@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Maps;
 
@@ -7,12 +8,15 @@ namespace WalSweep.Analysis.Studies;
 internal sealed record OutcomeMap(List<RetentionRow> Rows) : IPicture
 {
     /// <summary>The height of a panel: of a single row, of one among several, and on a phone.</summary>
-    private const double _alonePx = 240, _amongRowsPx = 172, _narrowPx = 112, _leastHeightPx = 110;
-
-    /// <summary>The labels of the ticks at both ends of a panel reach into the gap between two.</summary>
-    private const double _gapPx = 28, _narrowGapPx = 22, _belowHeadingPx = 5, _betweenRowsPx = 12;
+    private const double _alonePx = 240, _amongRowsPx = 172, _narrowPx = 112;
 
     private const int _mostBesideOnPhone = 3;
+
+    /// <summary>Each name has its own kind of line, so that a reader knows it in the panels without the label.</summary>
+    private static readonly string[] _lines = [DeckStyles.Edge, DeckStyles.DashedEdge, DeckStyles.DottedEdge, DeckStyles.LongDashedEdge];
+
+    /// <summary>A picture is drawn several times, and the slide shares its panels with the page.</summary>
+    private readonly ConcurrentDictionary<OutcomeGrid, Outlines> _outlines = [];
 
     /// <summary>What a page shows where the reader points at a panel.</summary>
     internal Func<RetentionRow, RegionPanel, CellGrid?> TextsOf { get; init; } = (_, _) => null;
@@ -46,96 +50,61 @@ internal sealed record OutcomeMap(List<RetentionRow> Rows) : IPicture
         _ => axis.Label,
     };
 
-    public double Draw(ICanvas canvas, Room room)
-    {
-        // What has no room for its label on the map is named in a legend above it. On a slide, that takes room from the map.
-        var (legendPx, placed) = (0.0, Place(room));
-        var labels = new RegionLabels(placed, OwnLines, room.IsNarrow);
-        while (labels.Legend.HeightAt(room.Width) > legendPx)
-        {
-            legendPx = labels.Legend.HeightAt(room.Width);
-            placed = Place(room.Below(room.Y + legendPx + _betweenRowsPx));
-            labels = new(placed, OwnLines, room.IsNarrow);
-        }
-
-        labels.Legend.Draw(canvas, room);
-        var bottomPx = room.Y;
-        foreach (var (index, one) in placed.Index())
-        {
-            var box = one.Area.Box;
-            one.RowHeading?.Draw(canvas, room.X, one.TopPx);
-            one.Heading.Draw(canvas, box.X, box.Y - _belowHeadingPx - one.Heading.HeightPx);
-            bottomPx = (one.Axes with { Texts = TextsOf(one.Row, one.Panel) }).Draw(canvas, box, () => labels.Draw(canvas, index));
-        }
-
-        return bottomPx;
-    }
+    public double Draw(ICanvas canvas, Room room) => ToPicture().Draw(canvas, room);
 
     /// <summary>On a phone, four versions take two lines of panels.</summary>
-    private List<PlacedPanel> Place(Room room)
+    internal MapPicture ToPicture()
     {
         var count = Rows[0].Panels.Count;
-        var beside = room.IsNarrow && count > _mostBesideOnPhone ? 2 : count;
-        var (x, y) = (new ChartAxis(Cells.X) { Title = NameOf(Cells.X) }, new ChartAxis(Cells.Y) { Title = NameOf(Cells.Y) });
-        var axes = new Panel(x, y) { IsLarge = !room.IsNarrow, HasNeighbours = true };
-        var style = room.IsNarrow ? TextStyle.Strong : DeckStyles.Strong;
-        var ownHeightPx = Rows.Count == 1 ? _alonePx : _amongRowsPx;
-        var heightPx = room.IsNarrow && count > 1 ? _narrowPx : ownHeightPx;
-        var gapPx = room.IsNarrow ? _narrowGapPx : _gapPx;
-        double WidthAt(double leftPx) => (room.Width - leftPx - Panel.RightPx - ((beside - 1) * gapPx)) / beside;
-        TextBlock HeadingOf(RegionPanel panel, double leftPx) =>
-            style.Wrap(panel.Version.Label, WidthAt(leftPx) + Panel.RightPx, mostLines: 3);
-        double HeadingPx(double leftPx) => Rows[0].Panels.Max(panel => HeadingOf(panel, leftPx).HeightPx) + _belowHeadingPx;
-        if (room.Height is { } roomPx)
+        var wide = new MapSize(LeastWidthPx: 0, Rows.Count == 1 ? _alonePx : _amongRowsPx, count);
+        var narrow = count == 1 ? wide : new(LeastWidthPx: 0, _narrowPx, count > _mostBesideOnPhone ? 2 : count);
+        var names = NamesOfEdges();
+        var regions = Rows.SelectMany(row => row.Panels).SelectMany(panel => OutlinesOf(panel).Regions);
+        var kinds = regions.Select(region => region.Kind).Except([CountedOutlines.Blank]).Order();
+        var looks = kinds.Select(kind => ClusterLooks.OfRegions[kind]);
+        return new(Description, Rows.ConvertAll(row => GroupOf(row, names)), wide, narrow)
         {
-            heightPx = Math.Max(_leastHeightPx, roomPx - HeadingPx(axes.LeftPx(heightPx)) - axes.BelowPx - 1);
-        }
-
-        var (leftPx, topPx) = (axes.LeftPx(heightPx), room.Y);
-        List<PlacedPanel> placed = [];
-        foreach (var row in Rows)
-        {
-            var named = Rows.Count > 1 && row.Retention is { } range ? $"With {range.Words}" : null;
-            var rowHeading = named is null ? null : style.In(Theme.Muted).Wrap(named, room.Width, mostLines: 1);
-            foreach (var line in row.Panels.Chunk(beside))
-            {
-                var plotPx = topPx + (rowHeading is null ? 0 : rowHeading.HeightPx + _belowHeadingPx) + HeadingPx(leftPx);
-                var isLast = row == Rows[^1] && line[^1] == row.Panels[^1];
-                var lineAxes = isLast ? axes : axes with { X = x with { Title = "" } };
-                foreach (var (column, panel) in line.Index())
-                {
-                    var box = new BoxPx(room.X + leftPx + (column * (WidthAt(leftPx) + gapPx)), plotPx, WidthAt(leftPx), heightPx);
-                    var own = column == 0 ? lineAxes : lineAxes with { Y = y.Bare() };
-                    placed.Add(new(row, panel, new(box, panel.Cells.X, panel.Cells.Y), own, HeadingOf(panel, leftPx))
-                    {
-                        TopPx = topPx,
-                        RowHeading = column == 0 ? rowHeading : null,
-                    });
-                }
-
-                (topPx, rowHeading) = (plotPx + heightPx + lineAxes.BelowPx + _betweenRowsPx, null);
-            }
-        }
-
-        return placed;
+            IsOfDeck = true,
+            Colours = [.. looks.Select(look => LegendItem.OfArea(look.Label, look.Style))],
+            Notes = [.. names.Zip(_lines, InLegend)],
+        };
     }
-}
 
-/// <summary>A panel of the report's map at its place in a picture.</summary>
-internal sealed record PlacedPanel(RetentionRow Row, RegionPanel Panel, PlotArea Area, Panel Axes, TextBlock Heading)
-{
-    /// <summary>Only the first panel of a row among several has one.</summary>
-    internal TextBlock? RowHeading { get; init; }
-
-    /// <summary>Where the headings above it begin.</summary>
-    internal double TopPx { get; init; }
-
-    /// <summary>A line whose points are fractions of the axes, in pixels.</summary>
-    internal List<PointPx> InPixels(List<PointPx> line)
+    /// <summary>The line lies on sand, because it is dark in both themes.</summary>
+    private static LegendItem InLegend(string name, string style) => new(name, LegendItem.LineWidthPx, (canvas, sample) =>
     {
-        var box = Area.Box;
-        PointPx PointOf(PointPx at) =>
-            new(box.X + (Math.Clamp(at.X, 0, 1) * box.Width), box.Bottom - (Math.Clamp(at.Y, 0, 1) * box.Height));
-        return Polyline.Simplified([.. line.Select(PointOf)], 0.1);
+        canvas.Rectangle(sample, DeckStyles.Rebuilds);
+        canvas.LevelLine(sample.X, sample.Right, sample.Middle.Y, style);
+    });
+
+    private Outlines OutlinesOf(RegionPanel panel) => panel.Traced ?? _outlines.GetOrAdd(panel.Cells, CountedOutlines.Of);
+
+    /// <summary>The map of one cluster can have more names than there are kinds of line. It keeps those of the longest edges.</summary>
+    private List<string> NamesOfEdges()
+    {
+        var byName = Rows.SelectMany(row => row.Panels).SelectMany(panel => panel.Edges).GroupBy(edge => edge.Label);
+        var longest = byName.OrderByDescending(same => same.Sum(edge => Polyline.Length(edge.Points))).Take(_lines.Length);
+        return [.. longest.Select(same => same.Key).OrderBy(name => (name == EdgeNames.Replay, name != EdgeNames.Retention))];
+    }
+
+    private MapGroup GroupOf(RetentionRow row, List<string> names)
+    {
+        HeadedMap MapOf(RegionPanel panel)
+        {
+            var edges = panel.Edges.FindAll(edge => names.Contains(edge.Label))
+                .ConvertAll(edge => new EdgeName(edge.Label, edge.Points) { LineStyle = _lines[names.IndexOf(edge.Label)] });
+            var marks = OwnLines.ConvertAll(line => line.ToArray());
+            TracedMap TraceIn(BoxPx box, MapKey key) => new(OutlinesOf(panel), ClusterLooks.OfRegions, edges, box, key, marks)
+            {
+                HasBorders = false,
+            };
+            return new([panel.Version.Label], TraceIn) { Texts = TextsOf(row, panel) };
+        }
+
+        return new(new(Cells.X) { Title = NameOf(Cells.X) }, new(Cells.Y) { Title = NameOf(Cells.Y) }, row.Panels.ConvertAll(MapOf))
+        {
+            Heading = Rows.Count > 1 && row.Retention is { } range ? $"With {range.Words}" : "",
+            SharesTitle = row != Rows[^1],
+        };
     }
 }

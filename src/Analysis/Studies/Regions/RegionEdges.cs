@@ -34,7 +34,7 @@ internal sealed class RegionEdges
 
     /// <summary>Empty without sampled trials, because only they have the terms of the formulas, and on a coarse panel.</summary>
     internal static List<RegionEdge> Of(RegionPanel panel) =>
-        panel.Sampled.Count == 0 || panel.IsCoarse ? [] : new RegionEdges(panel).Find();
+        panel.Sampled.Count == 0 || panel.Cells.IsCoarse ? [] : new RegionEdges(panel).Find();
 
     /// <summary>The median, or NaN if the values are spread too widely.</summary>
     private static double Typical(List<double> values)

@@ -53,8 +53,8 @@ internal sealed class RegionMap(List<RetentionRow> rows, MapSource source)
         }
     }
 
-    /// <inheritdoc cref="RegionPanel.IsCoarse"/>
-    internal bool IsCoarse => Panels.Any(panel => panel.IsCoarse);
+    /// <inheritdoc cref="OutcomeGrid.IsCoarse"/>
+    internal bool IsCoarse => Panels.Any(panel => panel.Cells.IsCoarse);
 
     /// <summary>What a cell without an outcome means.</summary>
     internal string WhyBlank => source == MapSource.Cluster ? "cut off by the simulator" : "no scenario";

@@ -6,11 +6,8 @@ namespace WalSweep.Analysis.Studies;
 /// <summary>One version's outcomes on the report's map.</summary>
 internal sealed record RegionPanel(ProtocolVersion Version, OutcomeGrid Cells)
 {
-    /// <summary>With fewer cells across a range, a cell's border can lie far from the true edge.</summary>
-    private const int _leastFineCells = 6;
-
-    /// <summary>Whether its few scenarios fill only cells that are too large to show where an edge is.</summary>
-    internal bool IsCoarse => new[] { Cells.X, Cells.Y }.Any(axis => !axis.HasListedValues && axis.CellCount < _leastFineCells);
+    /// <summary>The exact regions on the map of one cluster; null if they are traced from the cells.</summary>
+    internal Outlines? Traced { get; init; }
 
     /// <summary>Some of its trials, from the <see cref="RegionSample"/>.</summary>
     internal List<PlacedTrial> Sampled { get; init; } = [];

@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
 

@@ -1,3 +1,5 @@
+using WalSweep.Analysis.Maps;
+
 namespace WalSweep.Analysis.Studies;
 
 /// <summary>The map of the report's slide, in characters.</summary>

@@ -96,7 +96,7 @@ internal static class RightChoiceFigure
         var heading = text.HeadingOf(plane, panel);
         var (across, up) = (plane.Across.Axis.CutEvenly(ChoicePlane.Columns), plane.Up.Axis.CutEvenly(ChoicePlane.Rows));
         string[] TextsAt(int column, int row) => HoverTexts(panel.Centres[(row * ChoicePlane.Columns) + column]);
-        return new(heading, (box, numbered) => new(panel.Outlines, ClusterLooks.OfChoices, names, box, numbered, lines))
+        return new(heading, (box, key) => new TracedMap(panel.Outlines, ClusterLooks.OfChoices, names, box, key, lines))
         {
             Texts = new(string.Join(' ', heading), across, up, _fields, TextsAt, NothingToTell: ""),
         };

@@ -25,25 +25,21 @@ public sealed class ColourBlindnessTests
 
     private static readonly int[] _channels = [1, 3, 5];
 
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public void The_cluster_map_has_the_same_outcome_colours_and_keeps_them_apart(bool isDark)
+    [Fact]
+    public void The_cluster_map_has_the_same_outcome_colours_and_keeps_them_apart()
     {
-        var kinds = Enumerable.Range(0, PointKind.CutOff).Select(kind => (kind, ClusterLooks.OfPoints[kind].Fill(isDark))).ToList();
+        var kinds = Enumerable.Range(0, PointKind.CutOff).Select(kind => (kind, ClusterLooks.OfPoints[kind].Colour)).ToList();
         Assert.Equal(
             [OutcomeColours.CaughtUp, OutcomeColours.Rebuilt, OutcomeColours.RebuiltByAccident, OutcomeColours.Harm],
-            OutcomeKinds.All.Select(outcomeKind => ClusterLooks.OfPoints[2 * (int)outcomeKind].Fill(isDark)));
+            OutcomeKinds.All.Select(outcomeKind => ClusterLooks.OfPoints[2 * (int)outcomeKind].Colour));
         Assert.InRange(Least(kinds, (one, other) => AreOtherOutcomes(PointKind.OutcomeOf(one), PointKind.OutcomeOf(other))), 25, 100);
         Assert.InRange(Least(kinds, (one, other) => one != other), 14, 100);
     }
 
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public void Right_and_wrong_choices_stay_apart(bool isDark)
+    [Fact]
+    public void Right_and_wrong_choices_stay_apart()
     {
-        var kinds = Enumerable.Range(0, ChoiceKind.CutOff).Select(kind => (kind, ClusterLooks.OfChoices[kind].Fill(isDark))).ToList();
+        var kinds = Enumerable.Range(0, ChoiceKind.CutOff).Select(kind => (kind, ClusterLooks.OfChoices[kind].Colour)).ToList();
         Assert.InRange(Least(kinds, (one, other) => one != other), 25, 100);
     }
 

@@ -19,7 +19,7 @@ internal static class Drawn
 
     /// <summary>The labels of each map in a figure of maps.</summary>
     internal static IEnumerable<List<MapLabel>> MapLabelsOf(Figure figure) => ((MapPicture)figure.Picture)
-        .Place(new(Figure.MarginPx, 0, figure.WidthPx - (2 * Figure.MarginPx)), numbered: []).Select(map => map.Traced.Labels);
+        .Fit(new(Figure.MarginPx, 0, figure.WidthPx - (2 * Figure.MarginPx))).Contents.Select(map => ((TracedMap)map).Labels);
 
     internal static XElement Parse(string svg)
     {

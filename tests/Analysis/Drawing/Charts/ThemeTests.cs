@@ -1,3 +1,4 @@
+using System.Reflection;
 using System.Text.RegularExpressions;
 
 namespace WalSweep.Tests.Analysis.Charts;
@@ -22,10 +23,20 @@ public sealed partial class ThemeTests
     public void Red_means_never_recovers_on_every_map(bool isDark)
     {
         var looks = ClusterLooks.OfPoints.Concat(ClusterLooks.OfChoices).ToLookup(look => look.Label == "never recovers");
-        Assert.Equal([OutcomeColours.Harm, OutcomeColours.Harm], looks[true].Select(look => look.Fill(isDark)));
+        Assert.Equal([OutcomeColours.Harm, OutcomeColours.Harm], looks[true].Select(look => look.Colour));
         Assert.Contains($".{DeckStyles.Harm}{{fill:{OutcomeColours.Harm}}}", Theme.Rules(isDark), StringComparison.Ordinal);
         static bool IsRed(string colour) => SkiaSharp.SKColor.Parse(colour) is { Hue: < 30 or > 340 } seen && seen.Red != seen.Green;
-        Assert.DoesNotContain(looks[false], look => IsRed(look.Fill(isDark)));
+        Assert.DoesNotContain(looks[false], look => IsRed(look.Colour));
+    }
+
+    /// <summary>A shape without a rule is invisible on a slide.</summary>
+    [Fact]
+    public void Each_style_of_the_deck_has_a_rule()
+    {
+        var constants = typeof(DeckStyles).GetFields(BindingFlags.Static | BindingFlags.NonPublic);
+        var styles = constants.Select(constant => constant.GetValue(null)).OfType<string>().ToList();
+        Assert.Contains(DeckStyles.Cross, styles);
+        Assert.All(styles, style => Assert.Contains($".{style}{{", Theme.Rules(isDark: false), StringComparison.Ordinal));
     }
 
     [Fact]

@@ -215,7 +215,7 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
     public async Task Without_script_maps_and_tables_are_visible_and_controls_are_hidden()
     {
         await using var opened = await browser.OpenAsync(report.Path, withScript: false);
-        Assert.True(await opened.Page.IsVisibleAsync("#regions svg:visible .deck-blue >> nth=0"));
+        Assert.True(await opened.Page.IsVisibleAsync("#regions svg:visible .catches-up >> nth=0"));
         Assert.True(await opened.Page.IsVisibleAsync("table >> nth=0"));
         Assert.False(await opened.Page.IsVisibleAsync(".controls"));
         Assert.False(await opened.Page.IsVisibleAsync("#tip"));
@@ -260,9 +260,7 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
           };
           const groundOf = element => {
             if (element.closest("svg")) {
-              const grounds = { "deck-on-dark": "deck-blue", "deck-on-light": "deck-sand" };
-              const region = [...element.classList].map(name => grounds[name] ?? (name.startsWith("on-") && name.slice(3))).find(Boolean)
-                ?? "ground";
+              const region = [...element.classList].find(name => name.startsWith("on-"))?.slice(3) ?? "ground";
               return getComputedStyle(element.closest("svg").querySelector(`.${region}`)).fill;
             }
             for (let at = element; at; at = at.parentElement) {

@@ -124,7 +124,7 @@ public sealed class ClusterMapTests(ITestOutputHelper output)
                              from at in Polyline.Spaced([one.Spine.From, one.Spine.To], 2)
                              from to in Polyline.Spaced([other.Spine.From, other.Spine.To], 2)
                              select double.Hypot(at.X - to.X, at.Y - to.Y);
-                Assert.DoesNotContain(gapsPx, gapPx => gapPx < MapLabel.SizePx);
+                Assert.DoesNotContain(gapsPx, gapPx => gapPx < MapLabel.UsualPx);
             }
 
             var (across, up) = (map.Across.ValueAt(0.8), map.Up.ValueAt(seed / 20.0));

@@ -106,6 +106,15 @@ public sealed class RegionSlideTests
     }
 
     [Fact]
+    public void The_panels_fill_the_room_of_a_slide()
+    {
+        var room = new Room(0, 0, 750, 280);
+        var (layout, _, legends) = ((OutcomeMap)RegionSection.Of(Proposal)!.Slide!.Picture).ToPicture().Fit(room);
+        Assert.InRange(layout.BottomPx + legends.Sum(legend => legend.HeightAt(room.Width)), 279, 280);
+        Assert.InRange(layout.Maps[^1].Box.Right, 745, 750);
+    }
+
+    [Fact]
     public void Of_many_versions_the_three_generations_and_V2_recommended_get_a_panel() => Assert.Equal(
         ["V1", "V1.5", "V2", "V2 recommended"],
         FindingsOf(_fiveRetentions, """ "v2_amended", "v2_recommended", "v2_3", "v2", "v1_5", "v1" """).RegionMap!.OnSlide.Panels

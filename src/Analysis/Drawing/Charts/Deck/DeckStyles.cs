@@ -9,10 +9,9 @@ internal static class DeckStyles
     internal const double LinePx = 18;
 
     internal const string CatchesUp = "deck-blue", Rebuilds = "deck-sand", Harm = "deck-red", Good = Theme.Better, Blue = "deck-blue-text";
-    internal const string LightHarm = "deck-light-red";
-    internal const string OnDark = "deck-on-dark", OnLight = "deck-on-light";
+    internal const string LightHarm = "deck-light-red", RedText = "deck-red-text";
     internal const string TooSoon = "deck-too-soon", TooLong = "deck-too-long", Guide = "deck-guide", Dot = "deck-dot";
-    internal const string Edge = "deck-edge", Mark = "deck-mark", MarkGround = "deck-mark-ground";
+    internal const string Edge = "deck-edge";
     internal const string DashedEdge = "deck-dashed-edge", DottedEdge = "deck-dotted-edge", LongDashedEdge = "deck-long-dashed-edge";
     internal const string Tick = "deck-tick", Cross = "deck-cross", BestGround = "deck-best", WorstGround = "deck-worst";
 
@@ -22,7 +21,7 @@ internal static class DeckStyles
 
     internal static TextStyle Muted => Plain.In(Theme.Muted);
 
-    internal static TextStyle HarmText => Strong.In("deck-red-text");
+    internal static TextStyle HarmText => Strong.In(RedText);
 
     internal static TextStyle GoodText => Strong.In(Good);
 
@@ -32,9 +31,7 @@ internal static class DeckStyles
         .ws .{{Harm}}{fill:{{OutcomeColours.Harm}}}
         .ws .{{LightHarm}}{fill:{{Theme.OnGround(OutcomeColours.Harm, 45, isDark)}}}
         .ws .{{Blue}}{fill:{{Palette.BlueLine(isDark)}}}
-        .ws .deck-red-text{fill:{{(isDark ? OutcomeColours.HarmOnDark : OutcomeColours.Harm)}}}
-        .ws .{{OnDark}}{fill:{{Palette.Black(isDark: true)}}}
-        .ws .{{OnLight}}{fill:{{Palette.Black(isDark: false)}}}
+        .ws .{{RedText}}{fill:{{(isDark ? OutcomeColours.HarmOnDark : OutcomeColours.Harm)}}}
         .ws .{{Dot}}{fill:{{Palette.Ink(isDark)}}}
         .ws .{{TooSoon}}{fill:{{(isDark ? OutcomeColours.RebuiltTooSoonOnDark : OutcomeColours.RebuiltTooSoon)}}}
         .ws .{{TooLong}}{fill:{{(isDark ? Palette.PurpleLine(isDark) : OutcomeColours.ReplayedTooLong)}}}
@@ -47,8 +44,6 @@ internal static class DeckStyles
         .ws .{{DashedEdge}}{fill:none;stroke:{{Palette.Black(isDark: false)}};stroke-width:2px;stroke-dasharray:6 4}
         .ws .{{DottedEdge}}{fill:none;stroke:{{Palette.Black(isDark: false)}};stroke-width:2px;stroke-dasharray:2 2}
         .ws .{{LongDashedEdge}}{fill:none;stroke:{{Palette.Black(isDark: false)}};stroke-width:2px;stroke-dasharray:14 4}
-        .ws .{{MarkGround}}{fill:none;stroke:{{Palette.MapEdge}};stroke-width:3px}
-        .ws .{{Mark}}{fill:none;stroke:{{Palette.Black(isDark: true)}};stroke-width:1.8px;stroke-dasharray:5 3}
 
         """;
 }

@@ -3,12 +3,12 @@ using WalSweep.Analysis.Maps;
 namespace WalSweep.Analysis.Charts;
 
 /// <summary>One line of text on a region of some kind. It runs through <c>Middle</c> along the unit vector <c>Direction</c>.</summary>
-internal sealed record MapLabel(string Text, PointPx Middle, PointPx Direction, int Kind, bool IsOfEdge)
+internal sealed record MapLabel(string Text, PointPx Middle, PointPx Direction, int Kind, bool IsOfEdge, double SizePx)
 {
-    internal const double SizePx = 12;
+    internal const double UsualPx = 12;
 
     /// <summary>Half the height of a line.</summary>
-    internal const double RadiusPx = 6.5;
+    internal double RadiusPx => RadiusOf(SizePx);
 
     /// <summary>The text lies within <see cref="RadiusPx"/> of this segment.</summary>
     internal (PointPx From, PointPx To) Spine =>
@@ -22,11 +22,16 @@ internal sealed record MapLabel(string Text, PointPx Middle, PointPx Direction, 
     /// <summary>A curve's name is anchored at the end near the curve, because its width is only an estimate.</summary>
     internal Anchor Anchor { get; init; } = Anchor.Middle;
 
+    internal static double RadiusOf(double sizePx) => (sizePx + 1) / 2;
+
     /// <summary>Lines of text below each other, around <paramref name="middle"/>.</summary>
-    internal static MapLabel[] Lines(string[] lines, PointPx middle, PointPx direction, int kind, bool isOfEdge) =>
+    internal static MapLabel[] Lines(string[] lines, PointPx middle, PointPx direction, int kind, bool isOfEdge, double sizePx) =>
     [
         .. lines.Select((line, index) =>
-            new MapLabel(line, middle.Moved(direction.Turned, RadiusPx * ((2 * index) + 1 - lines.Length)), direction, kind, isOfEdge)),
+        {
+            var offPx = RadiusOf(sizePx) * ((2 * index) + 1 - lines.Length);
+            return new MapLabel(line, middle.Moved(direction.Turned, offPx), direction, kind, isOfEdge, sizePx);
+        }),
     ];
 
     /// <summary>A text on one line, and then on two and three of similar length.</summary>
@@ -43,7 +48,8 @@ internal sealed record MapLabel(string Text, PointPx Middle, PointPx Direction, 
     /// <summary>Draws the label in the ink that suits its kind of region.</summary>
     internal void Draw(ICanvas canvas, RegionLook look)
     {
-        var style = $"{(IsOfEdge ? "edge" : "area")}-name on-{look.Style}";
+        var (ofEdge, ofArea) = SizePx == UsualPx ? ("edge-name", "area-name") : (DeckStyles.Plain.Name, DeckStyles.Strong.Name);
+        var style = $"{(IsOfEdge ? ofEdge : ofArea)} on-{look.Style}";
         if (Direction.Y == 0)
         {
             canvas.Text(Baseline.Moved(Direction, Anchor == Anchor.End ? WidthPx / 2 : 0), Text, style, Anchor);
@@ -114,7 +120,7 @@ internal sealed class MapLabels
     internal void Add(MapLabel[]? lines)
     {
         Placed.AddRange(lines ?? []);
-        _obstacles.AddRange((lines ?? []).Select(line => new Obstacle(line.Spine.From, line.Spine.To, MapLabel.RadiusPx)));
+        _obstacles.AddRange((lines ?? []).Select(line => new Obstacle(line.Spine.From, line.Spine.To, line.RadiusPx)));
     }
 
     /// <summary>Whether some lines of text touch nothing, when moved by <paramref name="shift"/>.</summary>
@@ -147,7 +153,7 @@ internal sealed class MapLabels
         {
             var spine = line.Spine;
             spine = (spine.From.Moved(shift, 1), spine.To.Moved(shift, 1));
-            var around = BoxPx.Spanned(spine.From, spine.To, MapLabel.RadiusPx);
+            var around = BoxPx.Spanned(spine.From, spine.To, line.RadiusPx);
             for (var (tried, at) = (0, _nearest); tried < _obstacles.Count && room >= leastPx; tried++, at++)
             {
                 at = at == _obstacles.Count ? 0 : at;
@@ -157,7 +163,7 @@ internal sealed class MapLabels
                     continue;
                 }
 
-                var gapPx = Polyline.Distance(spine, (obstacle.From, obstacle.To)) - obstacle.RadiusPx - MapLabel.RadiusPx;
+                var gapPx = Polyline.Distance(spine, (obstacle.From, obstacle.To)) - obstacle.RadiusPx - line.RadiusPx;
                 if (gapPx < room)
                 {
                     room = gapPx;

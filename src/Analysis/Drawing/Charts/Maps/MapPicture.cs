@@ -1,7 +1,22 @@
 namespace WalSweep.Analysis.Charts;
 
-/// <summary>A map before it has a place. Its heading breaks only between the parts.</summary>
-internal sealed record HeadedMap(IReadOnlyList<string> HeadingParts, Func<BoxPx, List<string>, TracedMap> TraceIn)
+/// <summary>What lies between the axes of one panel, after it has got its box.</summary>
+internal interface IMapContent
+{
+    void Draw(ICanvas canvas);
+}
+
+/// <summary>What the maps of one picture have named, so that its legend can explain the rest.</summary>
+internal sealed record MapKey(double TextPx = MapLabel.UsualPx)
+{
+    internal HashSet<string> Written { get; } = [];
+
+    /// <summary>The names of the edges that only have a number.</summary>
+    internal List<string> Numbered { get; } = [];
+}
+
+/// <summary>A map before it has a place. Its heading breaks between the parts if it can.</summary>
+internal sealed record HeadedMap(IReadOnlyList<string> HeadingParts, Func<BoxPx, MapKey, IMapContent> ContentIn)
 {
     /// <inheritdoc cref="Panel.Versions"/>
     internal string? Versions { get; init; }
@@ -12,103 +27,67 @@ internal sealed record HeadedMap(IReadOnlyList<string> HeadingParts, Func<BoxPx,
 /// <summary>Maps over the same axes. Those that do not fit side by side go into further rows.</summary>
 internal sealed record MapGroup(ChartAxis X, ChartAxis Y, List<HeadedMap> Maps)
 {
+    internal string Heading { get; init; } = "";
+
     /// <summary>Whether a wide picture leaves the title of the horizontal axis to the group below.</summary>
     internal bool SharesTitle { get; init; }
 }
 
-/// <summary>The least width of a map, and its height.</summary>
-internal sealed record MapSize(double LeastWidthPx, double HeightPx);
+/// <summary>The least width of a map, and its height in a room that has none. Without <c>Columns</c>, a row has as many as fit.</summary>
+internal sealed record MapSize(double LeastWidthPx, double HeightPx, int? Columns = null);
 
-internal sealed record PlacedMap(Panel Panel, BoxPx Box, TextBlock Heading, TracedMap Traced);
-
-/// <summary>Groups of traced maps below each other. Their legend ends with the names of the edges that only have a number.</summary>
+/// <summary>The one picture of maps: groups of panels below each other, and then their legend.</summary>
 internal sealed record MapPicture(string Description, List<MapGroup> Groups, MapSize Wide, MapSize Narrow) : IPicture
 {
-    private const double _gapPx = 23, _headingGapPx = 2, _belowPx = 4, _mostMapPx = 590;
-
-    /// <summary>A heading may reach this far into the gap after its map.</summary>
-    private const double _overhangPx = 9;
-
-    /// <summary>The last map reaches this far into the margin, because a phone has little room for the names on a map.</summary>
-    private const double _beyondPx = 6;
-
     /// <summary>The first line of the legend.</summary>
     internal List<LegendItem> Colours { get; init; } = [];
 
-    /// <summary>The second line.</summary>
+    /// <summary>The second line. It ends with the names of the edges that only have a number.</summary>
     internal List<LegendItem> Notes { get; init; } = [];
+
+    /// <summary>A picture of the deck has large text, except on a phone. Its legend has only what the maps have no room to name.</summary>
+    internal bool IsOfDeck { get; init; }
 
     public double Draw(ICanvas canvas, Room room)
     {
-        List<string> numbered = [];
-        var y = room.Y;
-        foreach (var (panel, box, heading, traced) in Place(room, numbered))
-        {
-            y = _belowPx + panel.Draw(canvas, box, () =>
-            {
-                heading.Draw(canvas, box.X, box.Y - _headingGapPx - heading.HeightPx);
-                traced.Draw(canvas);
-            });
-        }
-
-        var numbers = numbered.Select((name, index) => LegendItem.Note($"{TracedMap.NumberOf(index)} {name}"));
-        y = new Legend(Colours).Draw(canvas, room.Below(y));
-        return new Legend([.. Notes, .. numbers]).Draw(canvas, room.Below(y));
+        var (layout, contents, legends) = Fit(room);
+        layout.Draw(canvas, contents);
+        return legends.Aggregate(layout.BottomPx, (y, legend) => legend.Draw(canvas, room.Below(y)));
     }
 
-    /// <summary><paramref name="numbered"/> collects the names that got numbers.</summary>
-    internal IEnumerable<PlacedMap> Place(Room room, List<string> numbered)
+    /// <summary>In a room with a height, the legend takes space from the maps. That can leave them room for fewer names.</summary>
+    internal (MapLayout Layout, List<IMapContent> Contents, Legend[] Legends) Fit(Room room)
     {
-        var size = room.IsNarrow ? Narrow : Wide;
-        var leftPx = Groups.Max(group => new Panel(group.X, group.Y).LeftPx(size.HeightPx));
-        var roomPx = room.Width + _beyondPx - leftPx + _gapPx;
-        var y = room.Y;
-        foreach (var group in Groups)
+        var isLarge = IsOfDeck && !room.IsNarrow;
+        var style = isLarge ? DeckStyles.Plain : TextStyle.Detail;
+        double HeightOf(Legend[] legends) => legends.Sum(legend => legend.HeightAt(room.Width));
+        var reservedPx = IsOfDeck ? 0 : HeightOf(LegendsOf(new(), style));
+        while (true)
         {
-            var across = group.SharesTitle && !room.IsNarrow ? group.X with { Title = "" } : group.X;
-            var panel = new Panel(across, group.Y) { LeastLeftPx = leftPx };
-            var columns = ColumnsOf(group, roomPx, size.LeastWidthPx);
-            var widthPx = Math.Min(_mostMapPx, Math.Floor(roomPx / columns) - _gapPx);
-            foreach (var row in group.Maps.Chunk(columns))
+            var layout = MapLayout.Of(Groups, room.IsNarrow ? Narrow : Wide, room with { Height = room.Height - reservedPx }, isLarge);
+            var key = new MapKey(style.SizePx);
+            var contents = layout.Maps.ConvertAll(placed => placed.Map.ContentIn(placed.Box, key));
+            var legends = LegendsOf(key, style);
+            if (room.Height is null || HeightOf(legends) <= reservedPx)
             {
-                y += row.Max(map => HeadingOf(map, widthPx).HeightPx) + _headingGapPx;
-                foreach (var (column, map) in row.Index())
-                {
-                    var box = new BoxPx(room.X + leftPx + (column * (widthPx + _gapPx)), y, widthPx, size.HeightPx);
-                    var own = panel with { Y = column == 0 ? group.Y : group.Y.Bare(), Versions = map.Versions, Texts = map.Texts };
-                    yield return new(own, box, HeadingOf(map, widthPx), map.TraceIn(box, numbered));
-                }
-
-                y += size.HeightPx + panel.BelowPx + _belowPx;
+                return (layout, contents, legends);
             }
+
+            reservedPx = HeightOf(legends);
         }
     }
 
-    /// <summary>A map needs room for its heading and its axis. Rows have about equal length: three and three, not five and one.</summary>
-    private static int ColumnsOf(MapGroup group, double roomPx, double leastPx)
+    private Legend[] LegendsOf(MapKey key, TextStyle style)
     {
-        var headingPx = group.Maps.SelectMany(map => map.HeadingParts).Max(TextStyle.Headline.WidthPx) - _overhangPx;
-        var neededPx = Math.Max(leastPx, Math.Max(headingPx, TextStyle.Axis.WidthPx(group.X.Title)));
-        var fitting = Math.Max(1, (int)(roomPx / (Math.Ceiling(neededPx) + _gapPx)));
-        var rows = (group.Maps.Count + fitting - 1) / fitting;
-        return (group.Maps.Count + rows - 1) / rows;
-    }
-
-    private static TextBlock HeadingOf(HeadedMap map, double mapPx)
-    {
-        List<string> lines = [];
-        foreach (var part in map.HeadingParts)
+        if (IsOfDeck)
         {
-            if (lines.Count > 0 && TextStyle.Headline.WidthPx($"{lines[^1]} {part}") <= mapPx + _overhangPx)
-            {
-                lines[^1] += $" {part}";
-            }
-            else
-            {
-                lines.AddRange(TextStyle.Headline.Wrap(part, mapPx + _overhangPx, mostLines: 1).Lines);
-            }
+            // A legend of colours has all of them, or none.
+            bool IsUnnamed(LegendItem item) => !key.Written.Contains(item.Text);
+            var colours = Colours.Exists(IsUnnamed) ? Colours : [];
+            return [new([.. colours, .. Notes.Where(IsUnnamed)]) { Style = style }];
         }
 
-        return new(lines, TextStyle.Headline);
+        var numbers = key.Numbered.Select((name, index) => LegendItem.Note($"{TracedMap.NumberOf(index)} {name}"));
+        return [new(Colours), new([.. Notes, .. numbers])];
     }
 }

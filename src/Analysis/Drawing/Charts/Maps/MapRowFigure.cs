@@ -8,7 +8,7 @@ internal static class MapRowFigure
     internal static Figure Of(MapRow row)
     {
         HeadedMap MapOf(MapPanel map) =>
-            new([.. map.HeadingParts], (box, numbered) => new(map.Outlines, row.Looks, map.EdgeNames, box, numbered, row.Marks))
+            new([.. map.HeadingParts], (box, key) => new TracedMap(map.Outlines, row.Looks, map.EdgeNames, box, key, row.Marks))
             {
                 // cluster-map.js keeps a shared map until all its versions are switched off.
                 Versions = string.Join('|', map.WithTwins.Select(one => one.Version.Name)),

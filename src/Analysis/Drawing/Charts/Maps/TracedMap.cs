@@ -6,9 +6,8 @@ namespace WalSweep.Analysis.Charts;
 /// <summary>How one kind of region is painted.</summary>
 /// <param name="Style">Its CSS class.</param>
 /// <param name="Label">Its name in the legend.</param>
-/// <param name="Light">Its colour on a light page.</param>
-/// <param name="Dark">Its colour on a dark page.</param>
-internal sealed record RegionLook(string Style, string Label, string Light, string Dark)
+/// <param name="Colour">It is the same on a light and a dark page.</param>
+internal sealed record RegionLook(string Style, string Label, string Colour)
 {
     /// <summary>Up to this relative luminance, white has the contrast of 4.5 that WCAG 2 asks for.</summary>
     private const double _mostLuminanceForWhite = 0.183;
@@ -19,12 +18,10 @@ internal sealed record RegionLook(string Style, string Label, string Light, stri
     /// <summary>Whether a name may read upwards, if the region is too narrow for all of them.</summary>
     internal bool MayTurnName { get; init; }
 
-    internal string Fill(bool isDark) => isDark ? Dark : Light;
-
     /// <summary>White if that has enough contrast, or else black.</summary>
-    internal string Ink(bool isDark)
+    internal string Ink()
     {
-        var rgb = Convert.FromHexString(Fill(isDark).AsSpan(1));
+        var rgb = Convert.FromHexString(Colour.AsSpan(1));
         double Linear(int channel) => DeterministicMath.Pow(((rgb[channel] / 255.0) + 0.055) / 1.055, 2.4);
         return Palette.Black(isDark: (0.2126 * Linear(0)) + (0.7152 * Linear(1)) + (0.0722 * Linear(2)) < _mostLuminanceForWhite);
     }
@@ -35,67 +32,61 @@ internal sealed record EdgeName(string Text, List<PointPx> Points)
 {
     /// <summary>Whether an upright edge gets a level name on its left, with an arrow. That fits even if the edge is short.</summary>
     internal bool PrefersArrow { get; init; }
+
+    /// <summary>The style of a line along it; null for none. A line identifies it on all maps, so a picture names it only once.</summary>
+    internal string? LineStyle { get; init; }
 }
 
 /// <summary>
 /// Fits traced regions into a box, and finds places for their names. A name must fit within one region. An edge without room for its name
 /// gets a number.
 /// </summary>
-internal sealed class TracedMap
+internal sealed class TracedMap : IMapContent
 {
     private const int _placesAcross = 12;
 
+    /// <summary>How far a line may stray from its points.</summary>
+    private const double _finestPx = 0.1;
+
     /// <summary>Where along its edge a name is tried.</summary>
     private static readonly double[] _placesAlong = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8];
+
+    /// <summary>How far from its edge a name is tried, on either side. An edge with a line is thicker.</summary>
+    private static readonly double[] _gapsPx = [-1.5, 1.5, -5, 5], _gapsToLinePx = [-3, 3, -7, 7];
 
     private readonly Outlines _outlines;
     private readonly IReadOnlyList<RegionLook> _looks;
     private readonly BoxPx _box;
     private readonly List<PointPx[]> _marks;
+    private readonly List<EdgeName> _lines;
     private readonly MapLabels _labels;
+    private readonly MapKey _key;
 
-    /// <summary><paramref name="numbered"/> collects the names that got numbers, for a legend. Without it, they are left out.</summary>
+    /// <summary>Without a <paramref name="key"/> there is no legend, so no edge gets a number.</summary>
     internal TracedMap(
-        Outlines outlines, IReadOnlyList<RegionLook> looks, IEnumerable<EdgeName> names, BoxPx box, List<string>? numbered = null,
+        Outlines outlines, IReadOnlyList<RegionLook> looks, IEnumerable<EdgeName> names, BoxPx box, MapKey? key = null,
         IEnumerable<PointPx[]>? marks = null)
     {
-        (_outlines, _looks, _box) = (outlines, looks, box);
+        (_outlines, _looks, _box, _key) = (outlines, looks, box, key ?? new());
         _marks = [.. (marks ?? []).Select(line => Array.ConvertAll(line, InBox))];
+        _lines = [.. names.Where(name => name.LineStyle is not null)];
         _labels = new(box);
-        foreach (var line in Edges.Select(edge => edge.ToArray()).Concat(_marks))
+        foreach (var line in Edges.Concat(_lines.Select(PixelsOf)).Select(edge => edge.ToArray()).Concat(_marks))
         {
             _labels.Avoid(line);
         }
 
-        List<List<EdgeName>> unnamed = [];
-        foreach (var edge in Joined(names))
+        var unnamed = NameEdges(names);
+        if (key is not null)
         {
-            var lines = edge.Select(name => WithArrow(name) ?? Along(name)).FirstOrDefault(lines => lines is not null);
-            _labels.Add(lines);
-            if (lines is null && edge.Sum(name => Polyline.Length(name.Points)) >= Outlines.ShortestNamedEdge)
-            {
-                unnamed.Add(edge);
-            }
+            unnamed.ForEach(Number);
         }
 
-        foreach (var name in unnamed.Select(edge => edge[0]).Where(_ => numbered is not null))
-        {
-            var index = numbered!.Contains(name.Text) ? numbered.IndexOf(name.Text) : numbered.Count;
-            var number = Beside(name, NumberOf(index));
-            _labels.Add(number);
-            if (number is not null && index == numbered.Count)
-            {
-                numbered.Add(name.Text);
-            }
-        }
-
-        foreach (var kind in outlines.Regions.Select(region => region.Kind).Distinct().Order())
-        {
-            PointPx[] directions = looks[kind].MayTurnName ? [new(1, 0), new(0, -1)] : [new(1, 0)];
-            var tried = directions.SelectMany(direction => looks[kind].Names.Select(name => Within(kind, name, direction)));
-            _labels.Add(tried.FirstOrDefault(lines => lines is not null));
-        }
+        NameRegions();
     }
+
+    /// <summary>Counted regions have no borders, because their edges are estimates.</summary>
+    internal bool HasBorders { get; init; } = true;
 
     internal List<MapLabel> Labels => _labels.Placed;
 
@@ -103,15 +94,19 @@ internal sealed class TracedMap
 
     internal ILookup<int, List<PointPx>> Regions => _outlines.Regions.ToLookup(region => region.Kind, region => InBox(region.Points));
 
-    internal static string Rules(bool isDark) => FormattableString.Invariant($$"""
+    internal static string Rules() => FormattableString.Invariant($$"""
         .ws .map-area{stroke:{{Palette.MapEdge}};stroke-width:0.6px;stroke-linejoin:round}
         .ws .map-mark-ground{fill:none;stroke:{{Palette.Black(isDark: false)}};stroke-width:3px}
         .ws .map-mark{fill:none;stroke:{{Palette.Black(isDark: true)}};stroke-width:1.8px}
-        .ws .edge-name{font-size:{{MapLabel.SizePx}}px;font-style:italic}
-        .ws .area-name{font-size:{{MapLabel.SizePx}}px;font-weight:600}
+        .ws .edge-name{font-size:{{MapLabel.UsualPx}}px;font-style:italic}
+        .ws .area-name{font-size:{{MapLabel.UsualPx}}px;font-weight:600}
 
-        """) + string.Concat(ClusterLooks.OfPoints.Union(ClusterLooks.OfChoices).Select(look =>
-        $".ws .{look.Style}{{fill:{look.Fill(isDark)}}}\n.ws .on-{look.Style}{{fill:{look.Ink(isDark)}}}\n"));
+        """) + string.Concat(ClusterLooks.OfPoints.Union(ClusterLooks.OfChoices).Select(look => $$"""
+        .ws .{{look.Style}}{fill:{{look.Colour}}}
+        .ws .on-{{look.Style}}{fill:{{look.Ink()}}}
+        .ws .around-{{look.Style}}{stroke:{{look.Colour}};stroke-width:0.6px;stroke-linejoin:round}
+
+        """));
 
     /// <summary>A white line with black borders, which shows on every region.</summary>
     internal static void DrawMark(ICanvas canvas, params ReadOnlySpan<PointPx> line)
@@ -120,16 +115,21 @@ internal sealed class TracedMap
         canvas.Line(line, "map-mark");
     }
 
-    internal void Draw(ICanvas canvas)
+    public void Draw(ICanvas canvas)
     {
         foreach (var region in Regions)
         {
-            canvas.Region(region, $"map-area {_looks[region.Key].Style}");
+            // A stroke of the region's own colour hides the seam to its neighbour.
+            var style = _looks[region.Key].Style;
+            canvas.Region(region, HasBorders ? $"map-area {style}" : $"around-{style} {style}");
         }
 
+        _lines.ForEach(line => canvas.Line([.. PixelsOf(line)], line.LineStyle!));
         _marks.ForEach(line => DrawMark(canvas, line));
-        Labels.ForEach(label => label.Draw(canvas, _looks[label.Kind]));
+        DrawNames(canvas);
     }
+
+    internal void DrawNames(ICanvas canvas) => Labels.ForEach(label => label.Draw(canvas, _looks[label.Kind]));
 
     internal static string NumberOf(int index) => FormattableString.Invariant($"({index + 1})");
 
@@ -151,6 +151,55 @@ internal sealed class TracedMap
         return groups;
     }
 
+    /// <summary>Returns the edges that need a number instead.</summary>
+    private List<EdgeName> NameEdges(IEnumerable<EdgeName> names)
+    {
+        List<EdgeName> unnamed = [];
+        foreach (var edge in Joined(names).Where(edge => edge[0].LineStyle is null || !_key.Written.Contains(edge[0].Text)))
+        {
+            if (edge.Select(name => WithArrow(name) ?? Along(name)).FirstOrDefault(lines => lines is not null) is { } label)
+            {
+                _labels.Add(label);
+                _key.Written.Add(edge[0].Text);
+            }
+            else if (edge[0].LineStyle is null && edge.Sum(name => Polyline.Length(name.Points)) >= Outlines.ShortestNamedEdge)
+            {
+                unnamed.Add(edge[0]);
+            }
+        }
+
+        return unnamed;
+    }
+
+    private void Number(EdgeName name)
+    {
+        var numbered = _key.Numbered;
+        var index = numbered.Contains(name.Text) ? numbered.IndexOf(name.Text) : numbered.Count;
+        var number = Beside(name, NumberOf(index));
+        _labels.Add(number);
+        if (number is not null && index == numbered.Count)
+        {
+            numbered.Add(name.Text);
+        }
+    }
+
+    private void NameRegions()
+    {
+        foreach (var kind in _outlines.Regions.Select(region => region.Kind).Distinct().Order())
+        {
+            var look = _looks[kind];
+            PointPx[] directions = look.MayTurnName ? [new(1, 0), new(0, -1)] : [new(1, 0)];
+            var tried = directions.SelectMany(direction => look.Names.Select(name => Within(kind, name, direction)));
+            if (tried.FirstOrDefault(lines => lines is not null) is { } label)
+            {
+                _labels.Add(label);
+                _key.Written.Add(look.Label);
+            }
+        }
+    }
+
+    private List<PointPx> PixelsOf(EdgeName name) => Polyline.Simplified([.. InBox(name.Points)], _finestPx);
+
     private List<PointPx> InBox(List<PointPx> points) => points.ConvertAll(InBox);
 
     private PointPx InBox(PointPx point) => new(_box.X + (point.X * _box.Width), _box.Bottom - (point.Y * _box.Height));
@@ -158,7 +207,7 @@ internal sealed class TracedMap
     private int KindAt(PointPx point) => _outlines.KindAt((point.X - _box.X) / _box.Width, (_box.Bottom - point.Y) / _box.Height);
 
     private MapLabel[] EdgeLabel(string[] lines, PointPx middle, PointPx direction) =>
-        MapLabel.Lines(lines, middle, direction, KindAt(middle), isOfEdge: true);
+        MapLabel.Lines(lines, middle, direction, KindAt(middle), isOfEdge: true, _key.TextPx);
 
     private MapLabel[]? WithArrow(EdgeName name)
     {
@@ -170,7 +219,7 @@ internal sealed class TracedMap
         }
 
         var text = $"{name.Text} →";
-        var middle = new PointPx(edge.X - GapPx - (DisplayText.WidthPx(text, MapLabel.SizePx) / 2), edge.Middle.Y);
+        var middle = new PointPx(edge.X - GapPx - (DisplayText.WidthPx(text, _key.TextPx) / 2), edge.Middle.Y);
         MapLabel[] label = [EdgeLabel([text], middle, new(1, 0))[0] with { Anchor = Anchor.End }];
         return _labels.IsFree(label) ? label : null;
     }
@@ -179,13 +228,15 @@ internal sealed class TracedMap
     private MapLabel[]? Along(EdgeName name)
     {
         var line = Polyline.Spaced(InBox(name.Points), 2);
-        return MapLabel.Breaks(name.Text).Take(2).Select(lines => Along(line, lines)).FirstOrDefault(label => label is not null);
+        var hasLine = name.LineStyle is not null;
+        return MapLabel.Breaks(name.Text).Take(2).Select(lines => Along(line, lines, hasLine))
+            .FirstOrDefault(label => label is not null);
     }
 
-    private MapLabel[]? Along(List<PointPx> line, string[] lines)
+    private MapLabel[]? Along(List<PointPx> line, string[] lines, bool hasLine)
     {
         // The text may stick out at each end by a sixth of its width.
-        var half = lines.Max(text => DisplayText.WidthPx(text, MapLabel.SizePx)) / 3 / Polyline.Length(line);
+        var half = lines.Max(text => DisplayText.WidthPx(text, _key.TextPx)) / 3 / Polyline.Length(line);
         foreach (var place in _placesAlong)
         {
             if (place - half < 0 || place + half > 1)
@@ -198,9 +249,12 @@ internal sealed class TracedMap
             // Text reads from left to right, or else upwards.
             (from, to) = to.X - from.X > 0.05 * (to.Y - from.Y) ? (from, to) : (to, from);
             var (direction, middle) = (from.DirectionTo(to), new PointPx((from.X + to.X) / 2, (from.Y + to.Y) / 2));
-            foreach (var gapPx in (double[])[-1.5, 1.5, -5, 5])
+
+            // A thin region needs the room for its own name.
+            double ShareBeside(double gapPx) => _outlines.ShareOf(KindAt(middle.Moved(direction.Turned, Math.Sign(gapPx) * _key.TextPx)));
+            foreach (var gapPx in hasLine ? [.. _gapsToLinePx.OrderByDescending(ShareBeside)] : _gapsPx)
             {
-                var offPx = gapPx + (Math.Sign(gapPx) * MapLabel.RadiusPx * lines.Length);
+                var offPx = gapPx + (Math.Sign(gapPx) * MapLabel.RadiusOf(_key.TextPx) * lines.Length);
                 MapLabel[] At(double distancePx) => EdgeLabel(lines, middle.Moved(direction.Turned, distancePx), direction);
                 var label = At(offPx);
                 if (_labels.IsFree(label) && _labels.IsFree(At(offPx + gapPx + (3 * Math.Sign(gapPx)))))
@@ -218,7 +272,7 @@ internal sealed class TracedMap
     {
         var labels = LabelsBeside(Polyline.Spaced(InBox(name.Points), 2), text);
         return labels.FirstOrDefault(label => _labels.IsFree(label)) ?? labels.FirstOrDefault(label =>
-            label[0].Kind >= 0 && Labels.TrueForAll(other => Polyline.Distance(label[0].Spine, other.Spine) >= 2 * MapLabel.RadiusPx));
+            label[0].Kind >= 0 && Labels.TrueForAll(other => Polyline.Distance(label[0].Spine, other.Spine) >= 2 * other.RadiusPx));
     }
 
     /// <summary>A text at each place around a line that is within the frame, from the best.</summary>
@@ -246,12 +300,12 @@ internal sealed class TracedMap
     /// <summary>Where it has most room. Places are spread over each region's bounding box, so that thin bands get some too.</summary>
     private MapLabel[]? Within(int kind, string name, PointPx direction)
     {
-        var lines = MapLabel.Lines(name.Split('\n'), default, direction, kind, isOfEdge: false);
+        var lines = MapLabel.Lines(name.Split('\n'), default, direction, kind, isOfEdge: false, _key.TextPx);
         List<LabelPlace> places = [];
         foreach (var region in _outlines.Regions.Where(region => region.Kind == kind))
         {
             var box = Polyline.BoxAround(InBox(region.Points));
-            if (Array.TrueForAll(lines, line => box.Width > direction.X * line.WidthPx))
+            if (Array.TrueForAll(lines, line => (direction.Y == 0 ? box.Width : box.Height) > line.WidthPx))
             {
                 places.AddRange(MapLabels.PlacesIn(box, _placesAcross, _placesAcross));
             }

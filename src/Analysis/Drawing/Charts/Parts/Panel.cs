@@ -32,7 +32,7 @@ internal sealed record Panel(ChartAxis X, ChartAxis Y)
 
     private TextStyle TickStyle => IsLarge ? DeckStyles.Plain : TextStyle.Tick;
 
-    private TextStyle TitleStyle => IsLarge ? DeckStyles.Muted : TextStyle.Axis;
+    internal TextStyle TitleStyle => IsLarge ? DeckStyles.Muted : TextStyle.Axis;
 
     /// <summary>The room for the vertical axis.</summary>
     internal double LeftPx(double heightPx)

@@ -100,6 +100,6 @@ internal static partial class Theme
 
             """;
         return string.Concat(
-            shared, VersionTheme.Rules(isDark), Lines, DeckStyles.Rules(isDark), TracedMap.Rules(isDark), TimelineTheme.Rules(isDark));
+            shared, VersionTheme.Rules(isDark), Lines, DeckStyles.Rules(isDark), TracedMap.Rules(), TimelineTheme.Rules(isDark));
     }
 }

@@ -1,8 +1,6 @@
-using WalSweep.Analysis.Maps;
+namespace WalSweep.Analysis.Maps;
 
-namespace WalSweep.Analysis.Studies;
-
-/// <summary>What the report's map shows for a cell, from the best outcome to the worst.</summary>
+/// <summary>What a map shows for a cell, from the best outcome to the worst.</summary>
 internal enum OutcomeRegion
 {
     CatchesUp,
