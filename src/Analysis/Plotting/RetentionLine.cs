@@ -1,3 +1,5 @@
+using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Maps;
 using static WalSweep.Sweep.Space.VolumeParameters;
 
 namespace WalSweep.Analysis.Plotting;
@@ -8,19 +10,17 @@ namespace WalSweep.Analysis.Plotting;
 /// </summary>
 internal sealed class RetentionLine(PlotPlan plan, int version, int panel)
 {
-    private const int _segments = 96;
-
-    /// <summary>Fractions of an axis that lie outside the panel.</summary>
-    private const double _beforeAxis = -1, _afterAxis = 2;
-
     private static readonly ParameterDefinition[] _terms = [.. DerivedValue.MissedWal.Factors, RetentionBytes];
+
+    /// <summary>The solver asks for them thousands of times.</summary>
+    private readonly Dictionary<ParameterDefinition, double?> _singleValues = [];
 
     /// <summary>V1 ignores the retention, and a version that reserves from the break catches up far beyond it.</summary>
     internal static bool AppliesTo(ProtocolVersion version) =>
         version.Retention is RetentionRule.Holds or RetentionRule.WindowAndReservations;
 
-    /// <summary>Its points, as fractions of the axes. They can lie outside the panel. Empty if the line does not cross it.</summary>
-    internal static List<(double X, double Y)> Of(PlotPlan plan, int version, int panel) =>
+    /// <summary>Its points, as fractions of the axes. Empty if the line does not cross the panel.</summary>
+    internal static List<PointPx> Of(PlotPlan plan, int version, int panel) =>
         AppliesTo(plan.Versions[version]) ? new RetentionLine(plan, version, panel).Points() : [];
 
     internal static string Label(PlotPlan plan)
@@ -32,7 +32,7 @@ internal sealed class RetentionLine(PlotPlan plan, int version, int panel)
         return $"missed WAL = retention{floor}{ceiling}";
     }
 
-    private List<(double X, double Y)> Points()
+    private List<PointPx> Points()
     {
         List<PlotBins> axes = [.. new[] { plan.Across, plan.Up }.OfType<PlotBins>().Where(bins => TermsOf(bins).Length > 0)];
         if (axes is [var first, var second] && TermsOf(first).Intersect(TermsOf(second)).Any())
@@ -41,48 +41,30 @@ internal sealed class RetentionLine(PlotPlan plan, int version, int panel)
             axes = [axes.MaxBy(bins => TermsOf(bins).Length)!];
         }
 
-        var solved = axes.MinBy(bins => (bins.Axis.HasListedValues, bins.Field.Parameter == RetentionBytes));
+        _singleValues[CheckpointWindow] = SingleValue(CheckpointWindow);
+        _singleValues[WalCapacityBytes] = SingleValue(WalCapacityBytes);
         var held = _terms.Except(axes.SelectMany(TermsOf))
             .Aggregate((double?)1, (ratio, term) => ratio * Factor(term, SingleValue(term)));
-        if (solved is null || held is null)
+        if (axes.Count == 0 || held is null)
         {
             return [];
         }
 
-        var other = axes.Find(bins => bins != solved);
-        List<(double X, double Y)> points = [];
-        foreach (var (along, factor) in FactorsAlong(other))
+        var (usesAcross, usesUp) = (axes.Contains(plan.Across), axes.Exists(bins => bins == plan.Up));
+        double RatioAt(double x, double y)
         {
-            if (factor is not null && Crossing(solved, held.Value * factor.Value) is { } at)
-            {
-                points.Add(solved == plan.Across ? (at, along) : (along, at));
-            }
+            var across = usesAcross ? Factor(plan.Across.Field.Parameter, x) : 1;
+            var up = usesUp ? Factor(plan.Up!.Field.Parameter, y) : 1;
+            return (held * across * up) ?? double.NaN;
         }
 
-        return points.Exists(point => (solved == plan.Across ? point.X : point.Y) is > 0 and < 1) ? points : [];
+        var line = FormulaLine.Of(plan.Across.Axis, plan.Up?.Axis ?? MapQuantity.Nothing().Axis, RatioAt);
+        return [.. line.Stations.OfType<Station>().Select(station => station.Point)];
     }
 
     private static ParameterDefinition[] TermsOf(PlotBins bins) => bins.Field.Derived is { } derived && derived.Divisor != CatchupRate
         ? derived.Parameters
         : Array.FindAll(_terms, term => term == bins.Field.Parameter);
-
-    /// <summary>Where missed WAL ÷ retention is 1 on an axis, given the product of its other factors.</summary>
-    private double? Crossing(PlotBins bins, double others)
-    {
-        if (bins.Field.Parameter != RetentionBytes)
-        {
-            return bins.Axis.FractionOf(1 / others);
-        }
-
-        // Any retention is enough within the checkpoint window, and none is beyond the device.
-        return (KeptBytes(others) - others) switch
-        {
-            null => null,
-            > 0 => _beforeAxis,
-            < 0 => _afterAxis,
-            _ => bins.Axis.FractionOf(others),
-        };
-    }
 
     /// <summary>A term's part in missed WAL ÷ retention.</summary>
     private double? Factor(ParameterDefinition? term, double? value) =>
@@ -96,7 +78,7 @@ internal sealed class RetentionLine(PlotPlan plan, int version, int panel)
         {
             var value = specs[limit] is RelativeSpec { Ratio: ConstantSpec ratio } multiple && multiple.BaseParameter == RetentionBytes
                 ? ratio.Value * retentionBytes
-                : SingleValue(limit);
+                : _singleValues[limit];
             return value is { } bytes ? (bytes, bytes) : specs.Support(limit);
         }
 
@@ -110,20 +92,6 @@ internal sealed class RetentionLine(PlotPlan plan, int version, int panel)
         var least = RetainedWal.Bytes(retentionBytes, window.Min, device.Min);
         return least == RetainedWal.Bytes(retentionBytes, window.Max, device.Max) ? least : null;
     }
-
-    /// <summary>A listed value holds across its whole bin, which gives steps.</summary>
-    private IEnumerable<(double Fraction, double? Factor)> FactorsAlong(PlotBins? bins) => bins switch
-    {
-        null => [(0, 1), (1, 1)],
-        { Axis.HasListedValues: true } =>
-            from bin in Enumerable.Range(0, bins.Count)
-            from side in Enumerable.Range(bin, 2)
-            select ((double)side / bins.Count, Factor(bins.Field.Parameter, bins.Axis.EdgeAt(bin))),
-        _ =>
-            from segment in Enumerable.Range(0, _segments + 1)
-            let fraction = (double)segment / _segments
-            select (fraction, Factor(bins.Field.Parameter, bins.Axis.ValueAt(fraction))),
-    };
 
     private double? SingleValue(ParameterDefinition term)
     {

@@ -64,7 +64,7 @@ internal sealed class PlotPanels(PlotBins across, ChartAxis y, float textPx)
         .Max(tick => (SlideTheme.Text with { SizePx = textPx }).WidthPx(tick.Label));
 
     /// <summary>A white line lies below the dashes, so that they show on dark cells.</summary>
-    internal void MarkRetention(Plot plot, PlotPlan plan, List<(double X, double Y)> points, string name)
+    internal void MarkRetention(Plot plot, PlotPlan plan, List<PointPx> points, string name)
     {
         if (points.Count == 0)
         {

@@ -105,6 +105,15 @@ public sealed class PlotCountTests(PlottedSweep sweep) : IClassFixture<PlottedSw
     }
 
     [Fact]
+    public void Over_listed_retentions_the_mark_has_a_step_for_each()
+    {
+        var request = new PlotRequest { Across = "retention_bytes", Up = "missed_wal" };
+        var plan = PlottedSweep.CountRegions(request, "--count 1000 --protocols v2").Plan;
+        var heights = RetentionLine.Of(plan, 0, 0).Select(at => Math.Round(plan.Up!.Axis.ValueAt(at.Y) / (1 << 20)));
+        Assert.Equal([64, 64, 1024, 1024, 16384, 16384], heights);
+    }
+
+    [Fact]
     public void A_map_that_mixes_retentions_has_no_mark() =>
         Assert.Empty(RetentionLine.Of(sweep.Count(new() { Across = "outage", Up = "write_rate" }).Plan, 2, 0));
 

@@ -14,13 +14,8 @@ internal sealed class RegionEdges
     /// <summary>The median stands for a term if its quartiles are less than this factor apart.</summary>
     private const double _mostSpread = 2.5;
 
-    /// <summary>The sides of a line are tested this far from it, in cells, because the cell on the line can go either way.</summary>
-    private const double _sideCells = 1;
-
     /// <summary>A shorter stretch, in cells or as a share of the axis, is only where the line crosses another edge.</summary>
     private const double _leastCells = 1.5, _leastShare = 0.06;
-
-    private const int _segments = 192, _bisections = 64;
 
     private readonly RegionPanel _panel;
     private readonly List<FormulaTerms> _terms;
@@ -46,31 +41,12 @@ internal sealed class RegionEdges
 
     private static double OnlyValue(List<double> values) => values.TrueForAll(value => value == values[0]) ? values[0] : double.NaN;
 
-    /// <summary>The value of an axis at which a ratio is 1; NaN if it has none.</summary>
-    private static double Solve(Axis axis, Func<double, double> ratioAt, out bool isRising)
-    {
-        var (low, high) = (axis.Min, double.IsFinite(axis.Max) ? axis.Max : axis.EdgeAt(axis.CellCount - 2));
-        isRising = ratioAt(low) < 1 && ratioAt(high) > 1;
-        if (!isRising && !(ratioAt(low) > 1 && ratioAt(high) < 1))
-        {
-            return double.NaN;
-        }
-
-        for (var step = 0; step < _bisections; step++)
-        {
-            var middle = (low + high) / 2;
-            (low, high) = ratioAt(middle) < 1 == isRising ? (middle, high) : (low, middle);
-        }
-
-        return low;
-    }
-
     /// <summary>The cells at an edge are noisy, so the stations within <paramref name="reach"/> of one decide by majority.</summary>
-    private static bool IsOnEdge(List<Station> stations, int index, int reach)
+    private static bool IsOnEdge(List<bool?> differs, int index, int reach)
     {
-        var (first, end) = (Math.Max(0, index - reach), Math.Min(stations.Count, index + reach + 1));
-        var near = stations[first..end].FindAll(one => one.Point is not null);
-        return stations[index].Point is not null && 2 * near.Count(one => one.SidesDiffer) > near.Count;
+        var (first, end) = (Math.Max(0, index - reach), Math.Min(differs.Count, index + reach + 1));
+        var near = differs[first..end].FindAll(one => one is not null);
+        return differs[index] is not null && 2 * near.Count(one => one == true) > near.Count;
     }
 
     private List<RegionEdge> Find()
@@ -147,36 +123,19 @@ internal sealed class RegionEdges
     private List<RegionEdge> Trace(
         string label, Term ratio, Func<OutcomeRegion?, OutcomeRegion?, bool> differ, Func<double, double, bool> isHidden)
     {
-        // A line is followed upwards, unless it is level.
-        var isLevel = !_y.CurveValues(_segments).Any(at => double.IsFinite(Solve(_x, x => ratio(x, at.Value), out _)));
-        var (along, across) = isLevel ? (_x, _y) : (_y, _x);
-        (double X, double Y) Pair(double onAlong, double onAcross) => isLevel ? (onAlong, onAcross) : (onAcross, onAlong);
-        Station StationAt((double Value, double DrawnAt) at)
-        {
-            var solved = Solve(across, value => isLevel ? ratio(at.Value, value) : ratio(value, at.Value), out var isRising);
-            var (x, y) = Pair(at.Value, solved);
-            if (double.IsNaN(solved) || isHidden(x, y))
-            {
-                return default;
-            }
-
-            var place = across.DrawnAt(solved);
-            var step = (isRising ? 1 : -1) * (across.HasListedValues ? 0.5 : _sideCells) / across.CellCount;
-            var (lower, higher) = (Pair(along.DrawnAt(at.Value), place - step), Pair(along.DrawnAt(at.Value), place + step));
-            var drawn = Pair(along.DrawnAt(at.DrawnAt), place);
-            return new(new(drawn.X, drawn.Y), differ(_panel.RegionAt(lower.X, lower.Y), _panel.RegionAt(higher.X, higher.Y)));
-        }
-
-        List<Station> stations = [.. along.CurveValues(_segments).Select(StationAt)];
-        var perCell = (double)_segments / along.CellCount;
+        var (along, stations) = FormulaLine.Of(_x, _y, ratio.Invoke);
+        OutcomeRegion? RegionAt(PointPx at) => _panel.RegionAt(at.X, at.Y);
+        bool? SidesDiffer(Station? at) => at is null || isHidden(at.X, at.Y) ? null : differ(RegionAt(at.Lower), RegionAt(at.Higher));
+        var differs = stations.ConvertAll(SidesDiffer);
+        var perCell = (double)FormulaLine.Segments / along.CellCount;
         var reach = along.HasListedValues ? 0 : (int)(_leastCells * perCell);
-        var least = along.HasListedValues ? 2 : Math.Max(_leastCells * perCell, _leastShare * _segments);
+        var least = along.HasListedValues ? 2 : Math.Max(_leastCells * perCell, _leastShare * FormulaLine.Segments);
         List<List<PointPx>> stretches = [[]];
         foreach (var (index, station) in stations.Index())
         {
-            if (IsOnEdge(stations, index, reach))
+            if (IsOnEdge(differs, index, reach))
             {
-                stretches[^1].Add(station.Point!.Value);
+                stretches[^1].Add(station!.Point);
             }
             else if (stretches[^1].Count > 0)
             {
@@ -186,7 +145,4 @@ internal sealed class RegionEdges
 
         return [.. stretches.Where(points => points.Count >= least).Select(points => new RegionEdge(label, points))];
     }
-
-    /// <summary>A place along a line. <c>Point</c> is null where the map does not have the line.</summary>
-    private readonly record struct Station(PointPx? Point, bool SidesDiffer);
 }
