@@ -64,7 +64,7 @@ public sealed class ChartPlotTests
     {
         var area = new PlotArea(new(100, 100, 300, 300), _outage.CutEvenly(3), _share.CutEvenly(3));
         using var canvas = new PlotCanvas(scale: 1);
-        canvas.Cells(area, (x, y) => (x + y) % 2 == 0 ? DeckStyles.CatchesUp : DeckStyles.Rebuilds);
+        canvas.Cells(area, (x, y) => (x + y) % 2 == 0 ? OutcomeColours.CaughtUp : OutcomeColours.Rebuilt);
         var pdf = Slide.ToPdf("", new(500, 500), [page => canvas.Render(page, new(500, 500))]);
         using var document = UglyToad.PdfPig.PdfDocument.Open(pdf);
         var shapes = document.GetPage(1).Paths.Where(path => path.IsFilled && path.FillColor?.ToRGBValues() is (_, > 0.3 and < 0.9, _))

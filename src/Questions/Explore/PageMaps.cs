@@ -14,15 +14,17 @@ internal static class PageMaps
 
     private const int _columns = 48, _rows = 36;
 
+    private static readonly string _recovered = Palette.GridLine(isDark: false);
+
     internal static JsonObject Of(MarkedMap marked, SweepConfig config, PageRequest request, bool isFinal, CancellationToken stop)
     {
         var map = marked.Map;
         var panels = map.Trace(config.Protocols, isFinal ? ClusterMap.FinestCells : _quickCells, stop);
         var row = ClusterRow.Of(map, panels, ClusterMap.Name);
         var maps = Frame(row.Subtitle, row.X, row.Y, config, request);
-        maps["looks"] = Json(row.Looks, row.Legend);
+        maps["legend"] = List(row.Legend, look => new JsonArray(look.Label, look.Colour));
         maps["panels"] = List(config.Protocols, version => row.Panels.FirstOrDefault(panel => panel.Version == version) is { } traced
-            ? Json(new TracedMap(traced.Outlines, row.Looks, traced.EdgeNames, request.Plot))
+            ? Json(new TracedMap(traced.Outlines, row.Looks, traced.EdgeNames, request.Plot), row.Looks)
             : (JsonNode?)"takes too many events");
         const string Scope = "The maps show only this cluster and fault. The numbers below them cover the sweep's scenarios.";
         maps["scope"] = $"{marked.Note} {Scope}".TrimStart();
@@ -35,11 +37,11 @@ internal static class PageMaps
         var config = sample.Config;
         var across = x.Axis.CutEvenly(x.Key.Length == 0 ? 1 : _columns);
         var up = y.Axis.CutEvenly(y.Key.Length == 0 ? 1 : _rows);
-        RegionPicture PictureOf(int version)
+        OutcomeGrid CellsOf(int version)
         {
             (int, int, OutcomeKind) TrialAt(int at) => (CellAt(at, across), CellAt(at + 2, up), (OutcomeKind)dots[at + 4 + version]);
             var cells = OutcomeGrid.Count(across, up, sample.Count, scenario => TrialAt(scenario * sample.DotBytes));
-            return new(cells.MergedIfSparse(), request.Plot, subject);
+            return cells.MergedIfSparse();
         }
 
         int CellAt(int at, Axis axis)
@@ -48,19 +50,22 @@ internal static class PageMaps
             return place == DotAxis.Outside ? -1 : place * axis.CellCount / DotAxis.Outside;
         }
 
-        List<RegionPicture> pictures = [.. Enumerable.Range(0, config.Protocols.Count).Select(PictureOf)];
+        List<OutcomeGrid> grids = [.. Enumerable.Range(0, config.Protocols.Count).Select(CellsOf)];
+        var isOfStranded = subject == OutcomeKind.NotRecovered;
+        var pictures = grids.ConvertAll(cells => isOfStranded ? StrandedIn(cells, request.Plot) : ShadedMap.Of(cells, request.Plot));
         var caption = $"All scenarios: the share {OutcomeKinds.Label(subject)} at each place. A click picks the nearest scenario.";
         var maps = Frame(caption, across, up, config, request);
-        maps["looks"] = Json(RegionPicture.Looks, pictures[0].Legend);
-        maps["panels"] = List(config.Protocols.Index(), at => (JsonNode?)DotAxis.WhyOff(config, at.Item, x, y) ?? Json(pictures[at.Index]));
-
-        maps["stranded"] = new JsonObject
+        List<(string Label, string Colour)> legend = isOfStranded
+            ? [("recovers", _recovered)]
+            : [.. ClusterLooks.OfRegions.Take((int)OutcomeRegion.NeverRecovers).Select(look => (look.Label, look.Colour))];
+        if (pictures.Exists(picture => picture.Squares.Count > 0))
         {
-            ["label"] = pictures[0].StrandedLegend,
-            ["fill"] = new JsonArray(OutcomeColours.Harm, OutcomeColours.Harm),
-            ["paths"] = List(pictures, picture => PathOf(picture.Stranded())),
-        };
-        var outside = pictures[0].Cells.Outside.Total;
+            legend.Add((StrandedSquare.LabelOf(hasSpecks: isOfStranded), OutcomeColours.Harm));
+        }
+
+        maps["legend"] = List(legend, item => new JsonArray(item.Label, item.Colour));
+        maps["panels"] = List(config.Protocols.Index(), at => (JsonNode?)DotAxis.WhyOff(config, at.Item, x, y) ?? Json(pictures[at.Index]));
+        var outside = grids[0].Outside.Total;
         if (outside > 0)
         {
             maps["scope"] = $"The numbers include {NumberText.Counted(outside, "scenario")} beyond the axes, which the maps leave out.";
@@ -82,42 +87,49 @@ internal static class PageMaps
         return new()
         {
             ["caption"] = OwnValues.CapOf(config.Specs) is { } cap ? $"{cap} {caption}" : caption,
+            ["edgeColour"] = Palette.MapEdge,
+            ["squareColour"] = OutcomeColours.Harm,
             ["x"] = Describe(x, request.Plot.Width, isVertical: false),
             ["y"] = Describe(y, request.Plot.Height, isVertical: true),
         };
     }
 
-    private static JsonArray Json(IEnumerable<RegionLook> looks, IEnumerable<RegionLook> inLegend) => List(looks, look => new JsonObject
+    /// <summary>All cells are plain, so that even the smallest squares show.</summary>
+    private static ShadedMap StrandedIn(OutcomeGrid fine, BoxPx box)
     {
-        ["label"] = inLegend.Contains(look) ? look.Label : null,
-        ["fill"] = new JsonArray(look.Colour, look.Colour),
-        ["ink"] = new JsonArray(look.Ink(), look.Ink()),
-    });
-
-    private static JsonObject Json(TracedMap map) => Json(map.Regions, map.Edges, map.Labels);
-
-    private static JsonObject Json(RegionPicture picture)
-    {
-        var labels = new MapLabels(picture.Box);
-        picture.NameRegions(labels);
-        var area = picture.Area;
-        var regions = area.Cells.Where(at => picture.KindAt(at.X, at.Y) is not null)
-            .ToLookup(at => picture.KindAt(at.X, at.Y)!.Value, at => area.CellBox(at.X, at.Y).Corners);
-        return Json(regions, edges: [], labels.Placed);
+        var cells = fine.WithLargeCells();
+        var area = new PlotArea(box, cells.X, cells.Y);
+        return new(area, (x, y) => cells[x, y].Total > 0 ? _recovered : null)
+        {
+            Squares = StrandedSquare.In(area, (x, y) => cells[x, y].ShareOf(OutcomeKind.NotRecovered), hasSpecks: true),
+        };
     }
 
-    private static JsonObject Json(ILookup<int, List<PointPx>> regions, IEnumerable<List<PointPx>> edges, List<MapLabel> labels) => new()
+    private static JsonObject Json(TracedMap map, IReadOnlyList<RegionLook> looks) => new()
     {
-        ["regions"] = List(regions, region => new JsonArray(region.Key, PathOf(region))),
-        ["edges"] = PathOf(edges),
-        ["labels"] = List(labels, label => new JsonObject
-        {
-            ["text"] = label.Text,
-            ["kind"] = label.Kind,
-            ["isOfEdge"] = label.IsOfEdge,
-            ["place"] = new JsonArray(label.Middle.X, label.Middle.Y, label.Direction.X, label.Direction.Y),
-        }),
+        ["regions"] = List(map.Regions, region => new JsonArray(looks[region.Key].Colour, PathOf(region))),
+        ["edges"] = PathOf(map.Edges),
+        ["labels"] = Json(map.Labels, looks),
     };
+
+    private static JsonObject Json(ShadedMap map)
+    {
+        var shades = map.Area.Cells.ToLookup(at => map.ColourOf(at.X, at.Y), at => map.Area.CellBox(at.X, at.Y).Corners);
+        return new()
+        {
+            ["regions"] = List(shades.Where(shade => shade.Key is not null), shade => new JsonArray(shade.Key, PathOf(shade))),
+            ["squares"] = PathOf(map.Squares),
+            ["labels"] = Json(map.Named?.Labels ?? [], ClusterLooks.OfRegions),
+        };
+    }
+
+    private static JsonArray Json(List<MapLabel> labels, IReadOnlyList<RegionLook> looks) => List(labels, label => new JsonObject
+    {
+        ["text"] = label.Text,
+        ["ink"] = looks[label.Kind].Ink(),
+        ["isOfEdge"] = label.IsOfEdge,
+        ["place"] = new JsonArray(label.Middle.X, label.Middle.Y, label.Direction.X, label.Direction.Y),
+    });
 
     private static string PathOf(IEnumerable<List<PointPx>> lines) => string.Concat(lines.Select(line => SvgCanvas.Compact([.. line])));
 }

@@ -1,5 +1,5 @@
 // The address holds the state: changed parameters, the view, the axes, the mark and its version. Text is only ever set as text.
-import { nearest, paint, picture, plotOf, pointedAt, themed } from "./maps.js";
+import { nearest, paint, picture, plotOf, pointedAt } from "./maps.js";
 /** @import { Control, ControlParts, Frame, Numbers, Setup, Stop, Values } from "./types" */
 
 /** @param {string} id */
@@ -174,10 +174,9 @@ function showFrame(frame, shown) {
 function repaint() {
   if (!frame) return;
   paint(canvases, frame.maps, frame.marked);
-  const { looks, stranded } = frame.maps, items = stranded?.paths.some(Boolean) ? [...looks, stranded] : looks;
-  $("legend").replaceChildren(...items.filter(look => look.label).map(({ label, fill }) => {
+  $("legend").replaceChildren(...frame.maps.legend.map(([label, fill]) => {
     const item = make("li");
-    item.append(make("i", { style: `background:${themed(fill)}` }), make("span", { textContent: label }));
+    item.append(make("i", { style: `background:${fill}` }), make("span", { textContent: label }));
     return item;
   }));
 }

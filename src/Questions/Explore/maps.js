@@ -1,10 +1,9 @@
 // Paints the maps that PageMaps.cs lays out, and finds the scenario under the pointer.
 /** @typedef {{name: string, ticks: [number, number, string][]}} Axis */
-/** @typedef {{text: string, kind: number, isOfEdge: boolean, place: number[]}} Label */
-/** @typedef {{regions: [number, string][], edges: string, labels: Label[]}} Panel */
-/** @typedef {{label: string | null, fill: string[], ink: string[]}} Look */
-/** @typedef {{label: string, fill: string[], paths: string[]}} Stranded */
-/** @typedef {{x: Axis, y: Axis, looks: Look[], panels: (Panel | string)[], caption: string, scope?: string, stranded?: Stranded}} Maps
+/** @typedef {{text: string, ink: string, isOfEdge: boolean, place: number[]}} Label */
+/** @typedef {{regions: [string, string][], edges?: string, squares?: string, labels: Label[]}} Panel */
+/** @typedef {{x: Axis, y: Axis, legend: [string, string][], panels: (Panel | string)[], caption: string, scope?: string,
+ * edgeColour: string, squareColour: string}} Maps
  * A string says why a version has no map. `scope` says how the scenarios of the maps differ from those of the numbers. */
 /** @typedef {{width: number, height: number}} Size */
 const outside = 65535, margin = { left: 60, top: 6, right: 6, bottom: 36 };
@@ -14,9 +13,6 @@ const colour = name => getComputedStyle(document.documentElement).getPropertyVal
 
 /** @param {number} px */
 const font = (px, style = "400") => `${style} ${px}px ${getComputedStyle(document.body).fontFamily}`;
-
-/** Chooses between a light and a dark colour. @param {string[]} colours */
-export const themed = colours => colours[matchMedia("(prefers-color-scheme: dark)").matches ? 1 : 0];
 
 /** @param {Element} canvas @returns {Size} */
 export const plotOf = canvas =>
@@ -54,20 +50,18 @@ export function paint(canvases, maps, marked) {
     Object.assign(pen, { font: fonts.axis, fillStyle: muted, strokeStyle: muted, textBaseline: "middle" });
     drawAxes(pen, plot, maps);
     if (typeof panel === "string") return pen.fillText(panel, plot.width / 2, plot.height / 2, plot.width);
-    for (const [kind, path] of panel.regions) {
+    for (const [fill, path] of panel.regions) {
       // The stroke covers the seams between cells.
-      const shape = new Path2D(path), fill = themed(maps.looks[kind].fill);
+      const shape = new Path2D(path);
       Object.assign(pen, { fillStyle: fill, strokeStyle: fill }).fill(shape);
       if (!panel.edges) pen.stroke(shape);
     }
-    Object.assign(pen, { strokeStyle: "#3d444d", lineWidth: .7 }).stroke(new Path2D(panel.edges));
-    const squares = maps.stranded?.paths[version];
-    if (maps.stranded) Object.assign(pen, { fillStyle: themed(maps.stranded.fill) }).fill(new Path2D(squares));
-    for (const { text, kind, isOfEdge, place: [x, y, cos, sin] } of panel.labels) {
+    Object.assign(pen, { strokeStyle: maps.edgeColour, lineWidth: .7 }).stroke(new Path2D(panel.edges));
+    Object.assign(pen, { fillStyle: maps.squareColour }).fill(new Path2D(panel.squares));
+    for (const { text, ink, isOfEdge, place: [x, y, cos, sin] } of panel.labels) {
       pen.save();
       pen.transform(cos, sin, -sin, cos, x, y);
-      Object.assign(pen, { fillStyle: themed(maps.looks[kind].ink), font: isOfEdge ? fonts.edge : fonts.area });
-      if (squares) Object.assign(pen, { strokeStyle: themed(maps.looks[kind].fill), lineWidth: 4, miterLimit: 1 }).strokeText(text, 0, 0);
+      Object.assign(pen, { fillStyle: ink, font: isOfEdge ? fonts.edge : fonts.area });
       pen.fillText(text, 0, 0);
       pen.restore();
     }

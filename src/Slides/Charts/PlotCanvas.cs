@@ -70,12 +70,12 @@ internal sealed class PlotCanvas : ICanvas, IDisposable
     /// A PDF viewer shows hairlines between shapes that only touch. So each run of cells reaches to the end of its row, and into the row
     /// above, and later runs paint over it.
     /// </summary>
-    public void Cells(PlotArea area, Func<int, int, string?> styleOf) => Painter.Add(_plot, (pack, axes) =>
+    public void Cells(PlotArea area, Func<int, int, string?> colourOf) => Painter.Add(_plot, (pack, axes) =>
     {
         using var paint = new SKPaint();
-        foreach (var (x, y, _, style) in area.Runs(styleOf))
+        foreach (var (x, y, _, colour) in area.Runs(colourOf))
         {
-            paint.Color = PlotStyles.Fill(style ?? "ground").ToSKColor();
+            paint.Color = colour is null ? SKColors.White : SKColor.Parse(colour);
             var cell = area.CellBox(x, y);
             var lowerLeft = PixelOf(axes, new(cell.X, cell.Bottom));
             var upperRight = PixelOf(axes, new(area.Box.Right, Math.Max(area.Box.Y, cell.Y - cell.Height)));

@@ -23,8 +23,8 @@ internal interface ICanvas
     /// <summary>A line through points.</summary>
     void Line(ReadOnlySpan<PointPx> points, string style);
 
-    /// <summary>Fills each cell in its style, by column and row. A cell whose style is null stays empty.</summary>
-    void Cells(PlotArea area, Func<int, int, string?> styleOf);
+    /// <summary>Fills each cell, by column and row. Shades have no styles, so it takes colours such as #rrggbb, or null for none.</summary>
+    void Cells(PlotArea area, Func<int, int, string?> colourOf);
 
     /// <summary>Fills and strokes closed lines, of which holes run the other way round.</summary>
     void Region(IEnumerable<List<PointPx>> outlines, string style);

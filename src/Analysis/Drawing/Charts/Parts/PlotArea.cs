@@ -23,19 +23,19 @@ internal readonly record struct PlotArea(BoxPx Box, Axis X, Axis Y)
     }
 
     /// <summary>The stretches of equal cells in each row, from the lowest row upwards.</summary>
-    internal List<(int Column, int Row, int Length, string? Style)> Runs(Func<int, int, string?> styleOf)
+    internal List<(int Column, int Row, int Length, string? Colour)> Runs(Func<int, int, string?> colourOf)
     {
-        List<(int Column, int Row, int Length, string? Style)> runs = [];
+        List<(int Column, int Row, int Length, string? Colour)> runs = [];
         foreach (var (column, row) in Cells)
         {
-            var style = styleOf(column, row);
-            if (column > 0 && runs[^1].Style == style)
+            var colour = colourOf(column, row);
+            if (column > 0 && runs[^1].Colour == colour)
             {
                 runs[^1] = runs[^1] with { Length = runs[^1].Length + 1 };
             }
             else
             {
-                runs.Add((column, row, 1, style));
+                runs.Add((column, row, 1, colour));
             }
         }
 

@@ -30,15 +30,16 @@ internal sealed class SvgCanvas(List<CellGrid>? grids = null) : ICanvas
 
     public void EndGroup() => (_group, _line) = (_group.Parent!, null);
 
-    /// <summary>A path for each style, whose unit is a cell. That takes fewer digits than pixels.</summary>
-    public void Cells(PlotArea area, Func<int, int, string?> styleOf)
+    /// <summary>A path for each colour, whose unit is a cell. That takes fewer digits than pixels.</summary>
+    public void Cells(PlotArea area, Func<int, int, string?> colourOf)
     {
         var (box, x, y) = area;
         var scale = FormattableString.Invariant($"{box.Width / x.CellCount:0.####} {-box.Height / y.CellCount:0.####}");
-        foreach (var runs in area.Runs(styleOf).Where(run => run.Style is not null).GroupBy(run => run.Style!))
+        foreach (var runs in area.Runs(colourOf).Where(run => run.Colour is not null).GroupBy(run => run.Colour!))
         {
             var path = runs.Select(run => FormattableString.Invariant($"M{run.Column} {run.Row}h{run.Length}v1H{run.Column}z"));
-            Add("path", runs.Key, ("transform", $"translate({Number(box.X)} {Number(box.Bottom)}) scale({scale})"),
+            Add("path", "shade", ("fill", runs.Key),
+                ("transform", $"translate({Number(box.X)} {Number(box.Bottom)}) scale({scale})"),
                 ("shape-rendering", "crispEdges"), ("d", string.Concat(path)));
         }
     }
