@@ -24,7 +24,7 @@ internal sealed record BadEvent(string Name, string Verb, Measure? Share)
         Slower,
         new("blocks_writes", "blocks writes", Measure.EverBlocked) { Size = TrialValues.BlockedS, Negligible = _negligibleTime },
         new("unavailable", "has no primary", Measure.EverWithoutPrimary) { Size = TrialValues.UnavailableS, Negligible = _negligibleTime },
-        new("loses_data", "loses writes", Measure.Lost) { Size = TrialValues.LostEntries },
+        new(Measure.Lost.Key, "loses writes", Measure.Lost) { Size = TrialValues.LostEntries },
     ];
 
     /// <summary>The names to offer: the listed events, the shares that a goal takes, and the other broken promises.</summary>
@@ -60,6 +60,16 @@ internal sealed record BadEvent(string Name, string Verb, Measure? Share)
         var finished = _reader.Value!.Hold(trial.Record);
         var happens = Share.Value!.In(finished) > 0;
         return happens ? Size?.In(finished) ?? 1 : 0;
+    }
+
+    /// <summary>What a version does in a trial that has the event, with its size.</summary>
+    public string TextIn(in WatchedTrial trial)
+    {
+        var amount = AmountIn(trial);
+        return Share == Measure.Lost ? $"loses {NumberText.Count((long)amount)} acknowledged {(amount == 1 ? "entry" : "entries")}"
+            : Share == Measure.EverBlocked && trial.IsPaced ? $"paces writes, and blocks them for {NumberText.Duration(amount)} in all"
+            : Size is null ? Verb
+            : $"{Verb} for {NumberText.Duration(amount)}";
     }
 
     /// <summary>If people want more of a share, the event is that a scenario is not in it.</summary>

@@ -131,17 +131,10 @@ internal static class ExampleSearch
 
     private static string ResultOf(Question question, TrialPair trials)
     {
-        var (own, amount) = (trials.Own, question.Event.AmountIn(trials.Own));
-        var what = question.Event.Name switch
-        {
-            "slower" when own.IsRecovered =>
-                $"needs {NumberText.Duration(amount)} where {question.Than!.Label} needs {NumberText.Duration(trials.Other.LagS)}",
-            "slower" => "never recovers",
-            "blocks_writes" when own.IsPaced => $"paces writes, and blocks them for {NumberText.Duration(amount)} in all",
-            "blocks_writes" or "unavailable" => $"{question.Event.Verb} for {NumberText.Duration(amount)}",
-            "loses_data" => $"loses {NumberText.Count((long)amount)} acknowledged {(amount == 1 ? "entry" : "entries")}",
-            _ => question.Event.Verb,
-        };
+        var (own, other) = trials;
+        var what = !question.IsOfTime ? question.Event.TextIn(own)
+            : !own.IsRecovered ? "never recovers"
+            : $"needs {NumberText.Duration(own.LagS)} where {question.Than!.Label} needs {NumberText.Duration(other.LagS)}";
         var causes = new[] { question.CausesOf(trials).GaveUp, question.CausesOf(trials).Stuck }.OfType<Cause>().Distinct()
             .Select(cause => CauseWords.Of(cause)).ToList();
         return $"{question.Version.Label} {what}{(causes.Count == 0 ? "" : $": {string.Join(", and then ", causes)}")}.";

@@ -76,11 +76,17 @@ public sealed class WhyTests
     }
 
     [Theory]
-    [InlineData("loses_data", "lost_writes")]
     [InlineData("blocks_writes", "ever_blocked")]
     [InlineData("unavailable", "ever_unavailable")]
     public void A_documented_word_is_another_name_of_its_measure(string word, string key) =>
         Assert.Same(BadEvent.Find(word), BadEvent.Find(key));
+
+    [Fact]
+    public void Lost_writes_have_one_name()
+    {
+        Assert.Null(BadEvent.Find("loses_data"));
+        Assert.Single(BadEvent.Names, name => BadEvent.Find(name)!.Share == Measure.Lost);
+    }
 
     /// <summary>
     /// For x + y > 1 on the unit square, a new x leaves the triangle with a chance of 1/3. Divided by the 1/2 that lies outside,
@@ -120,7 +126,7 @@ public sealed class WhyTests
     [Heavy]
     public void Lost_data_is_traced_to_a_lost_disk_and_every_fault_in_an_example_ends()
     {
-        var spot = WeakSpot.Find(ConfigReader.Load(Golden.PathOf("configs/disks.json")), ProtocolVersion.V2, "loses_data");
+        var spot = WeakSpot.Find(ConfigReader.Load(Golden.PathOf("configs/disks.json")), ProtocolVersion.V2, "lost_writes");
 
         Assert.Contains("the primary loses its disk", spot.FoundExamples[0].Text, StringComparison.Ordinal);
         Assert.All(spot.Examples, example => Assert.All(Episode.Pair([.. example.Timeline], 1), episode => Assert.NotNull(episode.End)));
@@ -142,7 +148,7 @@ public sealed class WhyTests
     [Fact]
     [Heavy]
     public void An_event_that_never_happens_gets_an_upper_bound() => MessageAssert.InOrder(
-        WeakSpot.Find(Config(Diagonal), ProtocolVersion.V2, "loses_data").ToString(),
+        WeakSpot.Find(Config(Diagonal), ProtocolVersion.V2, "lost_writes").ToString(),
         "V2 loses writes", "0 of 80,000", "under 0.0046 %", "95 %");
 
     /// <summary>V2's <c>recovery_s</c> includes the second outage here, and that of V1.5 does not.</summary>
