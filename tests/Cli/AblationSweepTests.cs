@@ -10,7 +10,6 @@ namespace WalSweep.Tests.Cli;
 public sealed class AblationSweepTests
 {
     private const int Count = 300;
-    private const string Hide = "\"superseded\": \"hide\"";
 
     private static string Names => string.Join(", ", ProtocolVersion.All.Select(version => $"\"{version.Name}\""));
 
@@ -42,12 +41,12 @@ public sealed class AblationSweepTests
         using var folder = new TemporaryFolder();
         string config = Golden.Read("tests/configs/slow-replay.json");
         string fewer = config.Replace("\"count\": 200000", $"\"count\": {Count}", StringComparison.Ordinal);
-        File.WriteAllText(folder["all.json"], Regex.Replace(fewer, "\"protocols\": .*", $"\"protocols\": [{Names}], {Hide},"));
+        File.WriteAllText(folder["all.json"], Regex.Replace(fewer, "\"protocols\": .*", $"\"protocols\": [{Names}],"));
         var (exitCode, table, _) = RunAt(400, "run", "--no-slides", folder["all.json"], "--out", folder["out"]);
         Assert.Equal(ExitCode.Done, exitCode);
 
-        // Every version that the config lists has a row in the terminal and a column on the page, unless it is hidden.
-        var shown = ProtocolVersion.All.Except([ProtocolVersion.V21, ProtocolVersion.V22]).ToList();
+        // Every version that the config lists has a row in the terminal and a column on the page.
+        var shown = ProtocolVersion.All;
         var narrow = RunAt(80, "run", "--no-slides", folder["all.json"], "--out", folder["out"]).Output;
         foreach (var output in new[] { table, narrow })
         {

@@ -45,7 +45,6 @@ public sealed class LabelTests
         {
             SlideTheme.Text.Draw(canvas, "V1.5", 500, 500);
             SlideTheme.Text.Draw(canvas, "V2.3", 540, 520);
-            SlideTheme.Text.Draw(canvas, "V2.1", 500, 560);
             SlideTheme.Text.Draw(canvas, "edge", 1848, 500);
             SlideTheme.Text.Draw(canvas, "beyond", -300, 500);
             SlideTheme.Text.Draw(canvas, "long…", 900, 500);
@@ -53,7 +52,7 @@ public sealed class LabelTests
         Assert.Equal(
             [
                 "'V2.3' overlaps 'V1.5'", "'edge' leaves the picture", "'long…' is cut short", "'beyond' is not on the page",
-                "V2 is only in the title", "V2.1 is hidden, but drawn",
+                "V2 is only in the title",
             ],
             FaultsOf(slide, ConfigReader.Load(ShippedConfigs.PathOf("bursty"))));
     }
@@ -153,14 +152,12 @@ public sealed class LabelTests
         var name = new Regex($@"(?<![\w.])({string.Join('|', names.Select(Regex.Escape))})(?!\w|\.\d)");
         IEnumerable<string> VersionsIn(string text) => name.Matches(text.Replace('\u00a0', ' ')).Select(match => match.Value);
         var texts = picture.Select(label => label.Text).ToList();
-        var hidden = config.Protocols.Except(config.Shown).Select(version => version.Label);
 
         // In a table, a name may take two lines.
         var shown = texts.Concat(texts.Zip(texts.Skip(1), (line, next) => $"{line} {next}"));
 
         // A picture of a single version needs no label for it.
         var compared = VersionsIn(title).Distinct().Count() > 1 ? VersionsIn(title) : [];
-        return compared.Except(shown.SelectMany(VersionsIn)).Select(version => $"{version} is only in the title")
-            .Concat(texts.Append(title).SelectMany(VersionsIn).Intersect(hidden).Select(version => $"{version} is hidden, but drawn"));
+        return compared.Except(shown.SelectMany(VersionsIn)).Select(version => $"{version} is only in the title");
     }
 }

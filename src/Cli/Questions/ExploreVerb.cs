@@ -25,7 +25,7 @@ internal sealed class ExploreVerb() : Verb("explore", "walsweep explore boundari
             using var interruption = new Interruption();
             var sweep = config.Read(result);
             var explorer = new Explorer(
-                sweep.With(sweep.Shown), result.GetRequiredValue(path), config.PathIn(result), config.ChangesIn(result), CommandText.Of);
+                sweep, result.GetRequiredValue(path), config.PathIn(result), config.ChangesIn(result), CommandText.Of);
             using var server = new ExploreServer(explorer, result.GetValue(port), streams);
             streams.Give(server.Address);
             streams.Warn(sweep.Warnings);

@@ -130,15 +130,14 @@ internal sealed class ServerVerb() : Verb("server", "walsweep server --out serve
         return ServerStudy.Run(setup, choices, file, new() { MaxDegreeOfParallelism = threads, CancellationToken = stop }, SayProgress);
     }
 
-    private static void Write(ServerStudy all, string? table, string? folder, Streams streams)
+    private static void Write(ServerStudy study, string? table, string? folder, Streams streams)
     {
-        var study = all with { Results = [.. all.Results.Where(result => all.Config.Shown.Contains(result.Version))] };
         streams.Give(study.Groups.Select(group => ServerText.Advice(study, group)));
         streams.Give(["", .. ServerAssumptions.Lines(study), ""]);
         streams.Give(streams.Fit(ServerText.Table(study)));
         if (table is not null)
         {
-            OutputFile.WriteText(table, ServerText.Table(all).WriteCsv, streams);
+            OutputFile.WriteText(table, ServerText.Table(study).WriteCsv, streams);
         }
 
         if (folder is not null)

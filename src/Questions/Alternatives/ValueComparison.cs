@@ -127,7 +127,7 @@ internal sealed record ValueComparison(
         var chosen = areListed ? config.With(question.Versions) : config;
         var known = chosen.WithoutRecords().SimulatedBy(Simulation.ModelVersion);
         var ordered = known.VariantOrder.Count > 0 ? known.InListedOrder : [.. known.Protocols.OrderBy(ProtocolList.ReadingPlaceOf)];
-        return known.With(areListed ? ordered : [.. ordered.Intersect(known.Shown)]);
+        return known.With(ordered);
     }
 
     /// <summary>The same, but a config that lists no versions gets V2 recommended too, as its report does.</summary>

@@ -105,8 +105,7 @@ internal sealed class Explorer(
             either.Token.ThrowIfCancellationRequested();
             if (request.From == 0 || tab.Sample?.Count != request.From || tab.Sampled?.SequenceEqual(request.Changes) != true)
             {
-                var changed = Load(request.Changes);
-                tab.Sample = new(changed.With(changed.Shown), tab.Sample);
+                tab.Sample = new(Load(request.Changes), tab.Sample);
             }
 
             // If a trial fails or the request is abandoned, the counts are incomplete and must not be continued.
@@ -189,7 +188,6 @@ internal sealed class Explorer(
     private byte[] Timeline(PageRequest request)
     {
         var changed = Load(request.Changes);
-        changed = changed.With(changed.Shown);
         var replay = MapOf(changed, request) is { Map: { } cluster, Point: (double across, double up) }
             ? SweepReplay.OfPoint(cluster.ScenarioAt(across, up), word)
             : SweepReplay.Draw(changed, ScenarioOf(request) ?? throw PageRequest.Refusal("scenario", "missing"), word);

@@ -42,7 +42,7 @@ internal sealed record ServerGoal(GoalQuestion Question, List<NodeGoal> Rows, Pr
         // The searched key has one value here, so the values that the block lists for it add no rows.
         var choices = setup.ChoicesWith([ServerSetup.Listed.Any(given.Sets) ? [given] : []]);
         string NameOf(ServerChoice choice) => ServerText.NameOf(setup, choice, choices, question.Setting);
-        var asked = from version in setup.Config.Shown
+        var asked = from version in setup.Config.Protocols
                     from choice in choices.DistinctBy(NameOf)
                     select (Version: version, Choice: choice);
         NodeGoal Find((ProtocolVersion Version, ServerChoice Choice) ask)
@@ -51,7 +51,7 @@ internal sealed record ServerGoal(GoalQuestion Question, List<NodeGoal> Rows, Pr
             return new($"{ask.Version.Label}{NameOf(ask.Choice)}", new(GoalRowKind.Version, search));
         }
 
-        return new(question, [.. lab.Map([.. asked], Find)], setup.Config.With(setup.Config.Shown).MainVersion);
+        return new(question, [.. lab.Map([.. asked], Find)], setup.Config.MainVersion);
     }
 
     private static GoalSearch Search(ServerSetup setup, GoalQuestion question, ProtocolVersion version, ServerChoice choice, Lab lab)

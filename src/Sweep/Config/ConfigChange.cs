@@ -16,8 +16,7 @@ internal sealed record ConfigChange(string Origin, string Path, string Value)
     private const int _digestDigits = 8;
 
     // Changing these keys does not change the sweep.
-    private static readonly string[] _texts =
-        [ConfigKeys.Schema, ConfigKeys.Name, ConfigKeys.Title, ConfigKeys.Note, ConfigKeys.Superseded, ConfigKeys.Compare];
+    private static readonly string[] _texts = [ConfigKeys.Schema, ConfigKeys.Name, ConfigKeys.Title, ConfigKeys.Note, ConfigKeys.Compare];
 
     // Objects whose keys are separate settings, unlike those of a distribution.
     private static readonly string[] _sections =
@@ -52,12 +51,6 @@ internal sealed record ConfigChange(string Origin, string Path, string Value)
     {
         ConfigChange[] last =
             [.. changes.GroupBy(change => change.Path).Select(same => same.Last()).OrderBy(change => change.Path, StringComparer.Ordinal)];
-        if (Array.Exists(last, change => change.Path == ConfigKeys.Protocols))
-        {
-            // Whoever names versions wants to see them.
-            root.Remove(ConfigKeys.Superseded);
-        }
-
         var sections = last.Where(change => _sections.Contains(change.Path)).Select(change => (change, change.KeysIn(root))).ToList();
         foreach (var change in last)
         {

@@ -50,8 +50,8 @@ internal static class ConfigLock
     internal static string Digest(SweepConfig config, Func<ParameterDefinition, bool> isNew)
     {
         var determining = Everything(config, definition => !isNew(definition) || !IsStoredDefault(config.Specs, definition));
-        string[] ofReport = [ConfigKeys.Name, ConfigKeys.Title, ConfigKeys.Note, ConfigKeys.Superseded];
-        foreach (var key in ofReport.Concat([ConfigKeys.Map, ConfigKeys.Compare, ConfigKeys.Count]))
+        string[] ofReport = [ConfigKeys.Name, ConfigKeys.Title, ConfigKeys.Note, ConfigKeys.Map, ConfigKeys.Compare];
+        foreach (var key in ofReport.Append(ConfigKeys.Count))
         {
             determining.Remove(key);
         }
@@ -148,7 +148,6 @@ internal static class ConfigLock
         (ConfigKeys.Rows, config.RowsEvery == 1 ? ConfigKeys.AllRows : new JsonObject { [ConfigKeys.Every] = config.RowsEvery }),
         (ConfigKeys.Sampling, Spelling.Of(config.Sampler)),
         (ConfigKeys.Seed, config.Seed),
-        (ConfigKeys.Superseded, config.HidesSuperseded ? ConfigKeys.Hide : null),
         (ConfigKeys.Title, config.Title),
         (ConfigKeys.Weather, Section(config.Specs, ParameterSection.Weather, isWanted)));
 

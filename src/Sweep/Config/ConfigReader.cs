@@ -24,6 +24,10 @@ public sealed class ConfigReader
         _parameters = new ParameterReader(root, _errors, new(_errors), folder);
         var isOfReport = Path.GetFileName(folder) == "report" && File.Exists(Path.Combine(folder, "..", ConfigLock.FileName));
         IsLock = Path.GetFileName(root.Place.File) == ConfigLock.FileName || isOfReport;
+        if (IsLock)
+        {
+            root.Remove(ConfigKeys.Superseded);
+        }
     }
 
     /// <summary>What a fleet or a server does to the specs, before anything else uses them.</summary>
@@ -154,7 +158,6 @@ public sealed class ConfigReader
             Durability = ReadDurability(),
             RowsEvery = ReadRows(),
             Specs = specs,
-            HidesSuperseded = ReadSuperseded(),
             Map = ReadMap(specs, protocols),
             Compare = CompareTerm.ReadAll(_root.Find(ConfigKeys.Compare), _errors),
             TypedChoices = IsLock ? [] : ReadTypedChoices(),
@@ -258,17 +261,6 @@ public sealed class ConfigReader
         var (sobol, random) = (Spelling.Of(Sampler.Sobol), Spelling.Of(Sampler.Random));
         var word = _errors.ReadWord(_root.Find(ConfigKeys.Sampling), [sobol, random]) ?? (IsLock ? random : sobol);
         return word == random ? Sampler.Random : Sampler.Sobol;
-    }
-
-    private bool ReadSuperseded()
-    {
-        var given = _root.Find(ConfigKeys.Superseded);
-        if (given is not (null or { Kind: JsonKind.Text, Text: ConfigKeys.Show or ConfigKeys.Hide }))
-        {
-            _errors.AddExpected(given, $"\"{ConfigKeys.Show}\" or \"{ConfigKeys.Hide}\"");
-        }
-
-        return given?.Text == ConfigKeys.Hide;
     }
 
     private MapChoice ReadMap(SpaceSpecs specs, IReadOnlyList<ProtocolVersion> protocols)

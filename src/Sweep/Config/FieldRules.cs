@@ -172,11 +172,13 @@ internal static class ConfigKeys
     public const string BoundaryCharts = "boundary_charts";
 
     public const string Map = "map", Across = "across", Up = "up", At = "at";
-    public const string Superseded = "superseded", Show = "show", Hide = "hide";
+
+    /// <summary>Only stored locks may have it, and it has no effect.</summary>
+    public const string Superseded = "superseded";
 
     public static readonly string[] All =
         [
-            Schema, Name, Title, Note, Seed, Sampling, Count, Protocols, Superseded, Durability, Rows, Parameters, Weather,
+            Schema, Name, Title, Note, Seed, Sampling, Count, Protocols, Durability, Rows, Parameters, Weather,
             BoundaryCharts, Map, Compare, ServerSpec.Key, FleetSpec.Key,
         ];
 

@@ -74,20 +74,12 @@ public sealed class SweepConfig
     /// <summary>The map of the results folder, if one report is drawn with another <see cref="Map"/>.</summary>
     internal MapChoice? StoredMap { get; set; }
 
-    /// <summary>Whether reports and explore leave out the versions that V2.3 replaces. The rows and their tables keep them.</summary>
-    internal bool HidesSuperseded { get; init; }
-
     /// <summary>
     /// The names of the variants as the config lists them, if it has so many that their order helps readers. Otherwise empty.
     /// </summary>
     internal List<string> VariantOrder { get; init; } = [];
 
     internal IReadOnlyList<ProtocolVersion> InListedOrder => [.. Protocols.OrderBy(version => VariantOrder.IndexOf(version.Name))];
-
-    /// <summary>The versions that reports and explore show.</summary>
-    internal IReadOnlyList<ProtocolVersion> Shown => HidesSuperseded && Protocols.Contains(ProtocolVersion.V23)
-        ? [.. Protocols.Except([ProtocolVersion.V21, ProtocolVersion.V22])]
-        : Protocols;
 
     /// <summary>The parameters that a variant changes, in the order of their columns. Each row has its version's value of these.</summary>
     internal IReadOnlyList<ParameterDefinition> OwnParameters => field ??=
@@ -255,7 +247,6 @@ public sealed class SweepConfig
             Durability = durability ?? Durability,
             RowsEvery = rowsEvery,
             Specs = specs,
-            HidesSuperseded = HidesSuperseded,
             VariantOrder = VariantOrder,
             Map = name == Name ? Map : MapChoice.Default,
             GivesTimeLimit = GivesTimeLimit,

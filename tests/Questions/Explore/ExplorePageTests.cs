@@ -14,8 +14,16 @@ namespace WalSweep.Tests.Questions.Explore;
 public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
 {
     [BrowserFact]
-    public Task The_maps_follow_a_drag_and_Back_undoes_it() =>
-        UseAsync([StoredFolder.LockOf("release-5/overnight"), "--set", "count=4000"], async (page, _) =>
+    public async Task The_maps_follow_a_drag_and_Back_undoes_it()
+    {
+        using var folder = new TemporaryFolder();
+        var stored = File.ReadAllText(StoredFolder.LockOf("release-5/overnight"));
+        var withFiveVersions = stored.Replace("\"v2_1\",", "", StringComparison.Ordinal).Replace("\"v2_2\",", "", StringComparison.Ordinal);
+        File.WriteAllText(folder[ConfigLock.FileName], withFiveVersions);
+        await UseAsync([folder[ConfigLock.FileName], "--set", "count=4000"], (page, _) => DragAndGoBackAsync(page));
+    }
+
+    private static async Task DragAndGoBackAsync(IPage page)
     {
         var (numbers, map) = (await NumbersAsync(page), await MapAsync(page));
         Assert.Equal("64 MiB to 16 GiB", await TextAsync(page, ".control small"));
@@ -51,7 +59,7 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
             await page.SetViewportSizeAsync(width, 900);
             Assert.Equal(width, await page.EvaluateAsync<int>("document.documentElement.scrollWidth"));
         }
-    });
+    }
 
     [BrowserFact]
     [Nightly]

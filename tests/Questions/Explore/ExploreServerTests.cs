@@ -86,12 +86,13 @@ public sealed class ExploreServerTests
     {
         var (explorer, config) = Of(name);
         var (head, dots) = Frame(explorer, "count=200&scenario=123&view=caught_up");
-        int step = 4 + config.Shown.Count;
+        int step = 4 + config.Protocols.Count;
         Assert.Equal(200 * step, dots.Length);
         Assert.All((string[])["x", "y"], axis => Assert.InRange(head["maps"]![axis]!["ticks"]!.AsArray().Count, 2, 50));
         Assert.Equal(BitConverter.ToUInt16(dots, 123 * step) / 65535.0, (double)head["marked"]![0]!);
         var replay = SweepReplay.Draw(config, 123, name);
-        Assert.Equal(config.Shown.Select(version => (byte)OutcomeKinds.Of(replay.Row(version))), dots[((123 * step) + 4)..(124 * step)]);
+        Assert.Equal(
+            config.Protocols.Select(version => (byte)OutcomeKinds.Of(replay.Row(version))), dots[((123 * step) + 4)..(124 * step)]);
 
         // Each step of each slider is a value that the server accepts, and that means what the slider says.
         var setup = JsonNode.Parse(explorer.Answer("setup", new([]), default)!.Value.Content)!;

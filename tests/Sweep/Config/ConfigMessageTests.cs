@@ -23,7 +23,7 @@ public class ConfigMessageTests
         { Start + "\"write_rate\": \"5k/s\"}", "c.json:1:27: unknown key \"write_rate\"…under \"parameters\"" },
         {
             Start + "\"zzz\": 1}",
-            "c.json:1:27: unknown key \"zzz\"; …$schema, name, title, note, seed, sampling, count, protocols, superseded, durability, "
+            "c.json:1:27: unknown key \"zzz\"; …$schema, name, title, note, seed, sampling, count, protocols, durability, "
             + "rows, parameters, weather, boundary_charts, map, compare, server, fleet"
         },
         { Start + "\"seed\": 1, \"seed\": 2}", "c.json:1:38: the key \"seed\" is given twice, first in line 1" },

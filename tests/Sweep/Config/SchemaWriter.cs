@@ -46,9 +46,6 @@ internal static partial class SchemaWriter
             [ConfigKeys.Count] = Whole("Number of scenarios. Raise it later to extend the sweep.", 1, SweepConfig.MaxCount),
             [ConfigKeys.Protocols] =
                 Described($"Versions to compare. Default {string.Join(", ", ProtocolVersion.Generations)}.", Versions()),
-            [ConfigKeys.Superseded] = Described(
-                "Whether the verdict, the figures and explore show V2.1 and V2.2 beside V2.3. Default show.",
-                OneOf([ConfigKeys.Show, ConfigKeys.Hide])),
             [ConfigKeys.Durability] = Described(
                 "Which nodes must hold a write before it is acknowledged. A choice of modes is drawn in each scenario. "
                     + "Default sync_quorum.",

@@ -94,15 +94,12 @@ internal sealed class FineMaps : CountGroup, IBatchCounts
         return shown.Count > 0 ? shown : all;
     }
 
-    internal static IReadOnlyList<int> VersionsShown(SweepConfig config) =>
-        [.. VersionsShown(config.Protocols).Where(index => config.Shown.Contains(config.Protocols[index]))];
-
     /// <summary>The indexes of the versions on overview maps: those of the detailed maps, and the successors of V2.</summary>
     internal static IReadOnlyList<int> OnOverviews(SweepConfig config)
     {
         var versions = config.Protocols.ToList();
-        var detailed = VersionsShown(config);
-        var successors = ProtocolVersion.Successors.Intersect(config.Shown).ToList();
+        var detailed = VersionsShown(versions);
+        var successors = ProtocolVersion.Successors.Intersect(config.Protocols).ToList();
         var shown = versions.Where((version, index) => detailed.Contains(index) || successors.Contains(version));
         return [.. shown.OrderBy(ProtocolList.ReadingPlaceOf).Select(version => versions.IndexOf(version))];
     }

@@ -37,7 +37,7 @@ internal sealed class PanelMaps(OutcomeLayers layers) : CountGroup, IBatchCounts
     internal static List<ProtocolVersion> ShownIn(SweepConfig config)
     {
         var counted = VersionsOf(config.Protocols).Select(index => config.Protocols[index]);
-        return [.. counted.Intersect(config.Shown).OrderBy(ProtocolList.ReadingPlaceOf)];
+        return [.. counted.OrderBy(ProtocolList.ReadingPlaceOf)];
     }
 
     /// <summary><see cref="FineMaps"/> adds each batch, because it has already found the cells.</summary>

@@ -19,10 +19,10 @@ internal static class MainVersions
 
     extension(SweepConfig sweep)
     {
-        internal ProtocolVersion MainVersion => Among(sweep.Shown)!;
+        internal ProtocolVersion MainVersion => Among(sweep.Protocols)!;
 
         /// <summary>The advice is about V2's limits, so a version that has them gets it even beside another program's protocol.</summary>
         internal ProtocolVersion AdvisedVersion =>
-            Among(sweep.Shown.Where(version => version.Base == ProtocolVersion.V2)) ?? sweep.MainVersion;
+            Among(sweep.Protocols.Where(version => version.Base == ProtocolVersion.V2)) ?? sweep.MainVersion;
     }
 }

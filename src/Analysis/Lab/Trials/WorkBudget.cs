@@ -12,13 +12,12 @@ internal static class WorkBudget
     /// <summary>With fewer, one endless trial among them would look typical.</summary>
     private const int _probes = 256;
 
-    /// <summary>How many of a sweep's first scenarios fit under the shown versions, judged by the first few. It is at least 1.</summary>
+    /// <summary>How many of a sweep's first scenarios fit under its versions, judged by the first few. It is at least 1.</summary>
     /// <exception cref="Sweep.Running.TrialFailedException">The simulator failed.</exception>
     internal static int ScenariosOf(SweepConfig config, int most, long events = Events, CancellationToken stop = default)
     {
         var wanted = (int)Math.Min(config.Count, most);
-        var simulator = new BatchSimulator(config, config.CreateSource())
-        { Runs = one => one.Record is null && config.Shown.Contains(one) };
+        var simulator = new BatchSimulator(config, config.CreateSource()) { Runs = one => one.Record is null };
         var probed = 0;
         while (probed < Math.Min(wanted, _probes) && simulator.Events < events / 10)
         {

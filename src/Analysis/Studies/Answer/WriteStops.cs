@@ -47,7 +47,7 @@ internal sealed class WriteStops
     /// <summary>Simulates the main version. Null if writes mostly go on, or if this program cannot simulate the config.</summary>
     public static WriteStops? Find(SweepConfig config, Lab lab)
     {
-        if (MainVersions.Among(config.Shown.Where(config.CanRepeat)) is not { } version)
+        if (MainVersions.Among(config.Protocols.Where(config.CanRepeat)) is not { } version)
         {
             return null;
         }

@@ -30,7 +30,7 @@ internal sealed record ChaseStudy(AdvisedLimits Limits) : IStudy<Chase?>
     {
         var config = Limits.Config;
         var v2 = Limits.Version;
-        var scenarios = config.Shown.Contains(ProtocolVersion.V15) ? FindScenarios(lab) : [];
+        var scenarios = config.Protocols.Contains(ProtocolVersion.V15) ? FindScenarios(lab) : [];
         if (scenarios.Count < _leastScenarios)
         {
             return null;

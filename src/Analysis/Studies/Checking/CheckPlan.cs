@@ -88,7 +88,7 @@ internal sealed record CheckPlan(IReadOnlyList<ProtocolVersion> Versions, IReadO
         var listsNone = config.Protocols == ProtocolVersion.Generations;
         versions ??= listsNone
             ? [.. config.Protocols, ProtocolVersion.V2Recommended]
-            : [.. config.Shown.OrderBy(ProtocolList.ReadingPlaceOf)];
+            : [.. config.Protocols.OrderBy(ProtocolList.ReadingPlaceOf)];
         return new(versions, config.Durability.Modes, new ClusterSpace(config, versions));
     }
 

@@ -77,7 +77,7 @@ internal sealed class ChangeList
         // V2 recommended streams even where V2 does not, and the table has it beside every V2.
         bool SetsLink(ProtocolVersion version) => version.Base == ProtocolVersion.V2 || sweep.Specs.Streams(version);
 
-        var model = sweep.Shown.Prepend(sweep.AdvisedVersion).FirstOrDefault(SetsLink);
+        var model = sweep.Protocols.Prepend(sweep.AdvisedVersion).FirstOrDefault(SetsLink);
         var isShared = model is null || sweep.Specs.RebuildTailOf(model) == Engine.RebuildTail.Shared;
         return isShared ? RecommendedChanges.StreamOnSharedLink : RecommendedChanges.Stream;
     }

@@ -15,7 +15,7 @@ internal sealed record TableStudy(SweepConfig Sweep) : IStudy<DecidingFindings?>
     public DecidingFindings? Run(Lab lab)
     {
         var advised = Sweep.AdvisedVersion;
-        List<ProtocolVersion> versions = [.. Sweep.Shown.Union([advised]).OrderBy(ProtocolList.ReadingPlaceOf)];
+        List<ProtocolVersion> versions = [.. Sweep.Protocols.Union([advised]).OrderBy(ProtocolList.ReadingPlaceOf)];
         if (!versions.TrueForAll(Sweep.CanRepeat))
         {
             return null;
@@ -64,7 +64,9 @@ internal sealed record TableStudy(SweepConfig Sweep) : IStudy<DecidingFindings?>
     private static List<DecidingRow> Patched(DecidingRows source)
     {
         var sweep = source.Scenarios.Config;
-        return PatchedV15.In(sweep) is { } patched && !sweep.Shown.Contains(patched) ? [source.Simulate(patched, RowRole.Reference)] : [];
+        return PatchedV15.In(sweep) is { } patched && !sweep.Protocols.Contains(patched)
+            ? [source.Simulate(patched, RowRole.Reference)]
+            : [];
     }
 
     /// <summary>V1.5 patched gets the same advice, so that V2 gets no credit for what a setting achieves.</summary>

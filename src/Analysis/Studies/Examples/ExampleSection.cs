@@ -25,7 +25,8 @@ internal sealed record ExampleStudy(AdvisedLimits Limits) : IStudy<List<Proposal
 {
     public List<ProposalExample> Run(Lab lab)
     {
-        List<ProtocolVersion> generations = [.. Limits.Config.Shown.Intersect([ProtocolVersion.V1, ProtocolVersion.V15]), Limits.Version];
+        List<ProtocolVersion> generations =
+            [.. Limits.Config.Protocols.Intersect([ProtocolVersion.V1, ProtocolVersion.V15]), Limits.Version];
         var recommended = RecommendedChanges.MadeBy(Limits.Version, sweep: []);
         return generations.Contains(ProtocolVersion.V15) ? ProposalExample.Find(Limits.Config, generations, recommended, lab) : [];
     }

@@ -55,7 +55,7 @@ internal sealed record MixedChoices(List<string> Keys, List<string> KeysToCompar
         static int ValuesOf(ParameterSpec spec) =>
             spec is RelativeSpec multiple ? ValuesOf(multiple.Ratio) : ((ChoiceSpec)spec).Values.Count;
         List<string> fitting = [];
-        var rows = config.Shown.Count;
+        var rows = config.Protocols.Count;
         foreach (var key in keys)
         {
             var values = ParameterSpace.Find(key) is { } parameter ? ValuesOf(config.Specs[parameter]) : config.Durability.Modes.Count;

@@ -59,7 +59,7 @@ internal class SweepFindings(SweepConfig config, long scenarios, SweepSummary su
     internal bool IsCutOff(ProtocolVersion version) => CutOff[version].Matter(ShareUnrecovered(version));
 
     /// <summary>The versions that the report shows, from the oldest to the newest.</summary>
-    internal List<ProtocolVersion> Versions => [.. Config.Shown.OrderBy(ProtocolList.ReadingPlaceOf)];
+    internal List<ProtocolVersion> Versions => [.. Config.Protocols.OrderBy(ProtocolList.ReadingPlaceOf)];
 
     internal ProtocolVersion MainVersion => Config.MainVersion;
 

@@ -3,14 +3,10 @@ namespace WalSweep.Analysis.Studies;
 /// <summary>Says what each variant is, because its label can be anything.</summary>
 internal static class VariantText
 {
-    /// <summary>Also says which versions are hidden.</summary>
     internal static IReadOnlyList<string> Definitions(SweepConfig config) =>
     [
         .. config.Protocols.Contains(ProtocolVersion.V2Recommended) ? [RecommendedChanges.Definition] : Array.Empty<string>(),
         .. config.Protocols.OfType<Variant>().Select(Definition),
-        .. config.Protocols.Except(config.Shown).Select(version => version.Label).ToList() is [_, ..] hidden
-            ? [$"Only the tables of later sections show {DisplayText.Listed(hidden)}. To see all versions, run with --set superseded=show."]
-            : Array.Empty<string>(),
     ];
 
     /// <summary>With today's five rules, or with the four that a folder of Release 7 keeps.</summary>

@@ -68,7 +68,7 @@ internal sealed record RightChoice(ProtocolVersion V2, List<ChoiceMaps> Rows)
         if (v2.Base != ProtocolVersion.V2)
         {
             bool IsOfV2(ProtocolVersion one) => one.Origin == ProtocolVersion.V2 || one.Origin == ProtocolVersion.V2Recommended;
-            return config.Shown.FirstOrDefault(version => version.IsVariant && IsOfV2(version)) is { } variant
+            return config.Protocols.FirstOrDefault(version => version.IsVariant && IsOfV2(version)) is { } variant
                 ? new(v2, []) { Shortfall = $"There is no map, because {variant.Label} changes V2's rules. For a map, run v2 too." }
                 : null;
         }
@@ -84,7 +84,7 @@ internal sealed record RightChoice(ProtocolVersion V2, List<ChoiceMaps> Rows)
             return new(v2, []) { Shortfall = "There is no map, because the config ties other settings to those that it must change." };
         }
 
-        var versions = Versions.FindAll(version => version != ProtocolVersion.V15 || config.Shown.Contains(version));
+        var versions = Versions.FindAll(version => version != ProtocolVersion.V15 || config.Protocols.Contains(version));
         var panels = lab.Get(new ChoiceTracing(new(config, Count: 0), Design.Of(v2).With(limits), versions, planes));
         var missing = versions.FindAll(version => !panels.Exists(row => row[0].Version == version.Name));
         if (missing.Exists(version => version != ProtocolVersion.V15))
@@ -96,7 +96,7 @@ internal sealed record RightChoice(ProtocolVersion V2, List<ChoiceMaps> Rows)
         {
             Shortfall = missing.Count > 0 ? "V1.5 is left out, because its trials take too many events." : OnOtherRules(config),
             IsAdvised = isAdvised,
-            OmitsVariants = config.Shown.Any(version => version.IsVariant && version.Origin == ProtocolVersion.V2Recommended),
+            OmitsVariants = config.Protocols.Any(version => version.IsVariant && version.Origin == ProtocolVersion.V2Recommended),
             LongestSweptOutageS = MapPlan.Range(config.Specs, WeatherParameters.Outage).Max,
         };
     }
@@ -115,7 +115,7 @@ internal sealed record RightChoice(ProtocolVersion V2, List<ChoiceMaps> Rows)
     /// <summary>Null unless the config has variants of its own that change V2's rules.</summary>
     private static string? OnOtherRules(SweepConfig config)
     {
-        var variants = config.Shown.Where(one => one.Origin == ProtocolVersion.V2 && one.Base != ProtocolVersion.V2);
+        var variants = config.Protocols.Where(one => one.Origin == ProtocolVersion.V2 && one.Base != ProtocolVersion.V2);
         var labels = variants.Where(one => one.Name != Variant.V2Amended.Name).Select(one => one.Label).ToList();
         return labels.Count == 0 ? null : $"The map cannot draw changed rules, so it leaves out {DisplayText.Listed(labels)}.";
     }

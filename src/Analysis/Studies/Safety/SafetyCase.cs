@@ -24,7 +24,7 @@ internal sealed record SafetyCase
     /// <summary>Runs each <see cref="LossTimeline"/> under every version, so that it is no advantage if the search misses a loss.</summary>
     internal SafetyCase WithKnownLosses(SweepConfig config)
     {
-        var known = config.Shown.ToDictionary(version => version, version => LossTimeline.LossesOf(version, config.Specs));
+        var known = config.Protocols.ToDictionary(version => version, version => LossTimeline.LossesOf(version, config.Specs));
         VersionResult Marked(VersionResult found) => found with { HasKnownLoss = known[found.Version].Count > 0 };
         return this with { Known = known, Check = Check is null ? null : Check with { Versions = [.. Check.Versions.Select(Marked)] } };
     }

@@ -38,7 +38,7 @@ internal sealed record SafetyStudy(SweepFindings Findings) : IStudy<SafetyCase>
             }
 
             var failed = new SafetyCase { Obstacle = $"a trial failed: {failure.GetBaseException().Message.TrimEnd('.')}" };
-            return failed.WithKnownLosses(config.With([.. config.Shown.Where(version => version.IsBuiltIn)]));
+            return failed.WithKnownLosses(config.With([.. config.Protocols.Where(version => version.IsBuiltIn)]));
         }
     }
 }

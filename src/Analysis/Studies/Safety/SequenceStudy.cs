@@ -13,7 +13,7 @@ internal sealed record SequenceStudy(SweepConfig Sweep, IReadOnlyList<ProtocolVe
     internal static SequenceStudy ExpectedFor(SweepConfig sweep)
     {
         var mode = ModeAmong([.. sweep.Durability.Modes.OrderBy(mode => mode == Durability.BestEffort)]);
-        return new(sweep, [.. sweep.Shown.OrderBy(ProtocolList.ReadingPlaceOf)], mode);
+        return new(sweep, [.. sweep.Protocols.OrderBy(ProtocolList.ReadingPlaceOf)], mode);
     }
 
     internal static Durability ModeAmong(IReadOnlyList<Durability> modes) =>
@@ -21,12 +21,11 @@ internal sealed record SequenceStudy(SweepConfig Sweep, IReadOnlyList<ProtocolVe
 
     public CheckResult Run(Lab lab)
     {
-        var search = new Search(new(Sweep, Count: 0), Versions, Mode, Sweep.Shown.Count);
+        var search = new Search(new(Sweep, Count: 0), Versions, Mode);
         return lab.Get(search).ToResult(search.Plan);
     }
 
-    private sealed record Search(ScenarioSet Clusters, IReadOnlyList<ProtocolVersion> Versions, Durability Mode, int ShownVersions)
-        : ISavedStudy<SavedCheck>
+    private sealed record Search(ScenarioSet Clusters, IReadOnlyList<ProtocolVersion> Versions, Durability Mode) : ISavedStudy<SavedCheck>
     {
         public string Name => "the sequences of faults";
 

@@ -28,11 +28,7 @@ internal static class RecoverySection
             };
         }
 
-        RecoveryCurve[] drawn =
-        [
-            .. curves.Where(curve => findings.Config.Shown.Contains(curve.Protocol))
-                .Where(curve => !ControlPlaneShare.IsInOpening(findings, curve.Protocol)),
-        ];
+        RecoveryCurve[] drawn = [.. curves.Where(curve => !ControlPlaneShare.IsInOpening(findings, curve.Protocol))];
         var origin = $"{findings.Config.Name}: {NumberText.Counted(findings.Scenarios, "scenario")}";
         return section with { Figures = [new(RecoveryFigure.Of(Title(findings, drawn), origin, drawn))] };
     }

@@ -24,7 +24,7 @@ internal static class RepeatSection
             ("program_version", HostFacts.ProgramVersion.Replace("+", ", commit ", StringComparison.Ordinal), HostFacts.ProgramVersion),
         ];
         string[] ofOthers = [.. config.Protocols.Where(version => !version.IsBuiltIn).Select(version => version.Label)];
-        var followed = MainVersions.Among(config.Shown.Where(version => version.IsBuiltIn));
+        var followed = MainVersions.Among(config.Protocols.Where(version => version.IsBuiltIn));
         return new ReportSection("reproduce", "Repeat it")
         {
             Display = findings.Scenarios == 0 ? SectionDisplay.AsAnswer : SectionDisplay.Folded,

@@ -96,7 +96,7 @@ internal sealed class ComparisonReader
     private string? FindTooManyRows(ComparisonQuestion question)
     {
         var combinations = question.Keys.Aggregate(1L, (product, key) => product * key.Values.Count);
-        var versions = question.Versions.Count > 0 ? question.Versions : _sweep.Shown;
+        var versions = question.Versions.Count > 0 ? question.Versions : _sweep.Protocols;
         var rows = combinations * versions.Count;
         return rows <= MostRows ? null : string.Create(
             CultureInfo.InvariantCulture,

@@ -49,7 +49,7 @@ public sealed class ClusterViewTests
         foreach (var fault in MapFault.All)
         {
             var map = new ClusterMap(config, new(config.Specs, config.Protocols, config.Map), fault);
-            var panels = map.Trace(config.Shown, ClusterMap.FinestCells, default);
+            var panels = map.Trace(config.Protocols, ClusterMap.FinestCells, default);
             foreach (var (panel, edge) in panels.SelectMany(panel => panel.Outlines.Edges, (panel, edge) => (panel, edge)))
             {
                 var isNamed = panel.NamedEdges.Exists(named => named.Points.TrueForAll(point =>

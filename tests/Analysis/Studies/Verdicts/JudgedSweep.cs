@@ -96,7 +96,7 @@ internal sealed class JudgedSweep : IDisposable
 
     private IEnumerable<string> ScreenFaults()
     {
-        var (lines, listed) = (new TerminalAnswer(Opening, 100, isTerminal: true).Lines(), Findings.Config.Shown);
+        var (lines, listed) = (new TerminalAnswer(Opening, 100, isTerminal: true).Lines(), Findings.Config.Protocols);
         if (listed.Count <= 4 && lines.Exists(line => line.Length > 100))
         {
             yield return $"the answer does not fit the screen:\n{string.Join('\n', lines)}";
@@ -114,7 +114,7 @@ internal sealed class JudgedSweep : IDisposable
         }
     }
 
-    private Dictionary<string, Recount> Recounts(ILookup<string, Row> rows, ILookup<string, Row>? testRows) => Findings.Config.Shown
+    private Dictionary<string, Recount> Recounts(ILookup<string, Row> rows, ILookup<string, Row>? testRows) => Findings.Config.Protocols
         .ToDictionary(version => version.Name, version => new Recount([.. rows[version.Name]], [.. testRows?[version.Name] ?? []])
         {
             LacksLease = version.Rules?[Rule.Fencing] is Behaviour.V1 or Behaviour.V15,
