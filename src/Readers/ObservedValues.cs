@@ -6,11 +6,8 @@ internal sealed record LogRequest(LogSubject Subject)
     /// <summary>How to read values that are not durations; null for durations.</summary>
     public NumberSyntax? Numbers { get; init; }
 
-    /// <summary>
-    /// Whether a unit in the file overrides the given one. Configs used to require a unit, so a mismatch is more often an oversight than a
-    /// correction.
-    /// </summary>
-    public bool NameDecides { get; init; }
+    /// <summary>Whether the caller shows each note as a warning, as a config does. It then gets no notes on what is as expected.</summary>
+    public bool WarnsOfNotes { get; init; }
 
     /// <summary>Says why the values of a reading are impossible, which rules it out; null if they are possible.</summary>
     public Func<ObservedValues, string?> WhyImpossible { get; init; } = _ => null;

@@ -36,7 +36,7 @@ internal sealed class RowRemarks(LogTable table)
     };
 
     /// <summary>In a config every note is a warning, so it gets the account of the rows only if some were left out.</summary>
-    public IEnumerable<string> AccountFor(LogRequest request, long used) => request.NameDecides && LeftOut == 0 ? [] : [Account(used)];
+    public IEnumerable<string> AccountFor(LogRequest request, long used) => request.WarnsOfNotes && LeftOut == 0 ? [] : [Account(used)];
 
     public void LeaveOut(int lineNumber, string reason)
     {

@@ -200,19 +200,17 @@ internal sealed class ColumnFinder(LogTable table, LogRequest request)
             return chosen with { Doubts = [Doubt.Ask(table.HeaderLine, message, both)] };
         }
 
-        if (units is not null && (GivenUnit is null || units.IsMixed || (request.NameDecides && UnitWord.InName(name) is null)))
+        if (units is not null && (GivenUnit is null || units.IsMixed))
         {
             return chosen with { UnitColumn = units.Column, Notes = [$"The unit of each row is in column {table.Quote(units.Column)}."] };
         }
 
-        if (GivenUnit is null || UnitWord.InName(name) is not { } named || named == GivenUnit)
-        {
-            return chosen;
-        }
-
-        return request.NameDecides && units is null
-            ? chosen with { Unit = named, Notes = [$"{quoted} is read as {named.Name}, as its name says, and not as {typed}."] }
-            : chosen with { Notes = [$"{quoted} is read as {typed}, as you said, although its name says {named.Name}."] };
+        var (source, stated) = units is null || UnitWord.InName(name) is not null
+            ? ("its name", UnitWord.InName(name))
+            : ($"column {table.Quote(units.Column)}", UnitWord.OfOption(table.SampleOf(units.Column).First(IsUnit)));
+        return GivenUnit is null || stated is null || stated == GivenUnit
+            ? chosen
+            : chosen with { Notes = [$"{quoted} is read as {typed}, as you said, although {source} says {stated.Value.Name}."] };
     }
 
     private UnitColumn? UnitsOf(int column) =>

@@ -296,7 +296,7 @@ internal sealed class PeriodReader
     private IEnumerable<string> NotesOnColumns()
     {
         string Span() => $"from {_table.Quote(_columns.Start!.Column)} to {_table.Quote(_columns.End!.Column)}";
-        if (!_columns.AreUptimes && (_columns.IsGuess || !_request.NameDecides))
+        if (!_columns.AreUptimes && (_columns.IsGuess || !_request.WarnsOfNotes))
         {
             var values = _request.AreDurations ? "durations" : "values";
             yield return _columns.AreTimes

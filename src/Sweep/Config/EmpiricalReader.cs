@@ -211,7 +211,7 @@ internal sealed class EmpiricalReader(ErrorList errors, NumberReader numbers, st
         double? Parse(string text, string? suffix) =>
             (suffix is null ? Units.TryParse(text, kind, out var number) : Units.TryParse(text, suffix, kind, out number)) ? number : null;
         var numbers = kind == UnitKind.Duration ? null : new NumberSyntax(Parse, definition.IsWhole);
-        return new(SubjectOf(definition)) { NameDecides = true, Numbers = numbers };
+        return new(SubjectOf(definition)) { WarnsOfNotes = true, Numbers = numbers };
     }
 
     /// <summary>Empty for a file that is too large, which the reader refuses.</summary>

@@ -97,12 +97,14 @@ public sealed class EmpiricalConfigTests : IDisposable
             config.Warnings.Select(warning => warning.ToString()));
     }
 
-    [Fact]
-    public void The_unit_in_a_column_name_overrides_the_unit_key()
+    [Theory]
+    [InlineData("Duration (in mins.)\n5\n12\n", "Duration (in mins.)", "its name says min")]
+    [InlineData("d,unit\n5,minutes\n12,minutes\n", "d", "column \"unit\" says min")]
+    public void The_unit_key_overrides_the_unit_in_the_file_with_a_warning(string csv, string column, string contradiction)
     {
-        var config = Outage("Duration (in mins.)\n5\n12\n", "\"column\": \"Duration (in mins.)\", \"unit\": \"s\"");
-        Assert.Equal([300, 720], ((EmpiricalSpec)config.Specs[ParameterSpace.Find("outage")!]).Values);
-        MessageAssert.Names(Assert.Single(config.Warnings).Message, "as min", "not as s");
+        var config = Outage(csv, $"\"column\": \"{column}\", \"unit\": \"s\"");
+        Assert.Equal([5, 12], ((EmpiricalSpec)config.Specs[ParameterSpace.Find("outage")!]).Values);
+        MessageAssert.Names(Assert.Single(config.Warnings).Message, "read as s", contradiction);
     }
 
     [Fact]
