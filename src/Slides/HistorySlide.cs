@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Text;
 using WalSweep.Readers;
 
 namespace WalSweep.Slides;

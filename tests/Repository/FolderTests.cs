@@ -28,7 +28,7 @@ public sealed partial class FolderTests
         {
             // A few released types keep their namespaces.
             var files = Directory.GetFiles(Golden.PathOf($"src/{project}/{folder}"), "*.cs", SearchOption.AllDirectories)
-                .Where(file => Path.GetFileName(file) is not ("Interval.cs" or "AxisUnit.cs" or "Geometry.cs"));
+                .Where(file => Path.GetFileName(file) != "Geometry.cs");
             var isShared = folder.StartsWith("Studies/", StringComparison.Ordinal) && folder is not ("Studies/Checking" or "Studies/Why");
             var name = isShared ? "Studies" : Path.GetFileName(folder);
             Assert.All(files, file => Assert.Contains($"namespace WalSweep.{project}.{name};", File.ReadLines(file)));

@@ -1,4 +1,3 @@
-using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Measures;
 using WalSweep.Readers.Files;
 

@@ -1,6 +1,3 @@
-using AxisUnit = WalSweep.Analysis.Maps.AxisUnit;
-using Interval = WalSweep.Analysis.Statistics.Interval;
-
 namespace WalSweep.Analysis.Text;
 
 /// <summary>
@@ -125,19 +122,6 @@ internal static class NumberText
         };
         return text + _space + "%";
     }
-
-    /// <summary>The interval of a share: 12 % – 15 %.</summary>
-    public static string Percents(Interval interval) => $"{Percent(interval.Low)} – {Percent(interval.High)}";
-
-    /// <summary>The ends of an interval; null if one is missing or both read the same.</summary>
-    internal static string? Between(Interval interval, Func<double, string> text) =>
-        double.IsNaN(interval.Low) || double.IsNaN(interval.High) || text(interval.Low) == text(interval.High)
-            ? null
-            : $"{text(interval.Low)} – {text(interval.High)}";
-
-    /// <summary>A value, followed by its interval in brackets if that adds anything.</summary>
-    internal static string WithInterval(double value, Interval interval, Func<double, string> text) =>
-        Between(interval, text) is { } ends ? $"{text(value)} ({ends})" : text(value);
 
     /// <summary>Like <see cref="Percent"/>, but with two significant digits below 0.1 %, such as 0.0011 % or 3.7E-5 %.</summary>
     public static string RarePercent(double share)

@@ -132,7 +132,7 @@ internal sealed record EstimateCell(string Text, double Value = double.NaN)
     public static EstimateCell Of(Measured estimate, Func<double, string> format) => new(format(estimate.Value), estimate.Value)
     {
         Interval = estimate.Interval,
-        Detail = double.IsNaN(estimate.Interval.HalfWidth) ? null : NumberText.WithInterval(estimate.Value, estimate.Interval, format),
+        Detail = double.IsNaN(estimate.Interval.HalfWidth) ? null : estimate.Interval.Around(estimate.Value, format),
     };
 
     public static EstimateCell Count(long count) => new(NumberText.Count(count), count);

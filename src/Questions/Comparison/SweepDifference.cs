@@ -57,7 +57,7 @@ internal sealed class SweepDifference(SideTotals first, SideTotals second, Paire
                 "",
                 recovery.Equal == recovery.Count
                     ? "equal"
-                    : NumberText.WithInterval(recovery.MeanS.Value, recovery.MeanS.Interval, NumberText.DurationDifference),
+                    : recovery.MeanS.Interval.Around(recovery.MeanS.Value, NumberText.DurationDifference),
             ];
             string Percent(long count) => NumberText.Percent((double)count / first.TrialCount);
             yield return ["clearly sooner in", Percent(pairs.ClearlyLater), Percent(pairs.ClearlySooner), ""];
@@ -73,7 +73,7 @@ internal sealed class SweepDifference(SideTotals first, SideTotals second, Paire
         var (one, other) = (countOf(first), countOf(second));
         var (share, otherShare) = ((double)one / first.TrialCount, (double)other / second.TrialCount);
         string[] shares = [name, NumberText.Percent(share), NumberText.Percent(otherShare)];
-        string Difference(Interval interval) => NumberText.WithInterval(otherShare - share, interval, NumberText.Difference);
+        string Difference(Interval interval) => interval.Around(otherShare - share, NumberText.Difference);
         if (pairs is null)
         {
             var (ofOne, ofOther) = (Proportion.Of(one, first.TrialCount), Proportion.Of(other, second.TrialCount));
@@ -92,8 +92,8 @@ internal sealed class SweepDifference(SideTotals first, SideTotals second, Paire
         Interval IntervalOf(SideTotals totals) => totals.AllRecoveries.QuantileInterval(perMille, totals.RecoveryS);
         var (time, otherTime) = (first.RecoveryOrNeverS(perMille), second.RecoveryOrNeverS(perMille));
         var difference = pairs is not null || !double.IsFinite(time + otherTime) ? ""
-            : NumberText.WithInterval(
-                otherTime - time, UnpairedInterval(time, IntervalOf(first), otherTime, IntervalOf(second)), NumberText.DurationDifference);
+            : UnpairedInterval(time, IntervalOf(first), otherTime, IntervalOf(second))
+                .Around(otherTime - time, NumberText.DurationDifference);
 
         // This p99 is often also that of the slowest replica, which --compare knows exactly.
         string Text(double timeS) =>

@@ -2,7 +2,6 @@ using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Questions.Nodes;
-using AxisUnit = WalSweep.Analysis.Maps.AxisUnit;
 
 namespace WalSweep.Questions.Fleet;
 

@@ -3,7 +3,6 @@ using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Questions.Alternatives;
 using WalSweep.Readers.Files;
-using AxisUnit = WalSweep.Analysis.Maps.AxisUnit;
 
 namespace WalSweep.Questions.Goals;
 

@@ -3,6 +3,7 @@ using SkiaSharp;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Plotting;
+using WalSweep.Analysis.Text;
 
 namespace WalSweep.Slides;
 

@@ -59,7 +59,7 @@ internal static class TableCells
             return new("–", "");
         }
 
-        var interval = NumberText.Between(Proportion.Of(count, trials), NumberText.Percent) is { } ends ? $", 95 % interval {ends}" : "";
+        var interval = Proportion.Of(count, trials).Ends(NumberText.Percent) is { } ends ? $", 95 % interval {ends}" : "";
         var detail = $"{NumberText.Count(count)} of {NumberText.Count(trials)}{interval}";
         return new(NumberText.Percent((double)count / trials), "") { Detail = detail };
     }

@@ -27,7 +27,7 @@ internal sealed class TableColumns<TRow> : IEnumerable
             var estimate = text(row, value);
             return TableCells.Number(value, estimate.Length == 0 || double.IsNaN(interval.HalfWidth)
                 ? estimate
-                : NumberText.WithInterval(value, interval, number => text(row, number)));
+                : interval.Around(value, number => text(row, number)));
         });
         Add($"{column.Name}_low", null, row => TableCells.Number(of(row).Interval.Low, ""));
         Add($"{column.Name}_high", null, row => TableCells.Number(of(row).Interval.High, ""));

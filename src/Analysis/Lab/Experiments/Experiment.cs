@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization.Metadata;
-using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Measures;
 
 namespace WalSweep.Analysis.Experiments;

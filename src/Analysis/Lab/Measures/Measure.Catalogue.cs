@@ -62,7 +62,7 @@ internal sealed partial record Measure
 
     /// <summary>A trial that never recovers counts as one. It may have none, or as many as the horizon has room for.</summary>
     internal static readonly Measure MeanRebuilds =
-        new("rebuilds_mean", "mean rebuilds", Statistic.Mean, Maps.AxisUnit.None, If(Recovers, Rebuilds, 1));
+        new("rebuilds_mean", "mean rebuilds", Statistic.Mean, AxisUnit.None, If(Recovers, Rebuilds, 1));
 
     /// <summary>The time in which any replica recovers. It exceeds the slowest recovery if replicas fail one after the other.</summary>
     internal static readonly Measure MeanRecovering =
@@ -71,9 +71,9 @@ internal sealed partial record Measure
 
     // A node is whole once all its volumes are in sync. No single trial has these times.
     internal static readonly Measure
-        MeanWhole = new("whole_mean", "mean time until whole", Statistic.Mean, Maps.AxisUnit.Seconds, Value: null),
-        WholeP99 = new("whole_p99", "p99 time until whole", Statistic.P99, Maps.AxisUnit.Seconds, Value: null),
-        RollingTime = new("rolling_time", "time of a rolling incident", Statistic.Mean, Maps.AxisUnit.Seconds, Value: null);
+        MeanWhole = new("whole_mean", "mean time until whole", Statistic.Mean, AxisUnit.Seconds, Value: null),
+        WholeP99 = new("whole_p99", "p99 time until whole", Statistic.P99, AxisUnit.Seconds, Value: null),
+        RollingTime = new("rolling_time", "time of a rolling incident", Statistic.Mean, AxisUnit.Seconds, Value: null);
 
     /// <summary>The measures of a whole node. Each works in the <c>--goal</c> of <c>fleet</c> and <c>server</c>.</summary>
     internal static IReadOnlyList<Measure> OfNodes { get; } = [MeanWhole, WholeP99, RollingTime];
@@ -83,7 +83,7 @@ internal sealed partial record Measure
 
     /// <summary>How many of a fleet's volumes have <see cref="Lost"/> in a year. No single trial has this rate.</summary>
     internal static readonly Measure YearlyLosses =
-        new("losses_per_year", "losses of writes", Statistic.Mean, Maps.AxisUnit.None, Value: null);
+        new("losses_per_year", "losses of writes", Statistic.Mean, AxisUnit.None, Value: null);
 
     internal static readonly Measure MedianRecovery = Time("recovery_median", "median recovery", SlowestS, Statistic.Median);
 

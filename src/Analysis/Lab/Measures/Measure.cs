@@ -1,4 +1,3 @@
-using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Statistics;
 
 namespace WalSweep.Analysis.Measures;

@@ -1,7 +1,6 @@
 using System.Numerics;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
-using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Statistics;
 
 namespace WalSweep.Analysis.Measures;

@@ -1,7 +1,6 @@
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Experiments;
-using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
 using WalSweep.Sweep.Sampling;

@@ -25,7 +25,7 @@ internal static class ChartPointSection
             { Words("chart", "chart"), point => ReportCell.Of(point.Chart.Chart) },
             { Words("measure", "measure"), point => ReportCell.Of(point.Value.Name) },
             { Words("line", "line"), point => ReportCell.Of(point.Row.Line) },
-            { "x", "x", point => TableCells.Value(point.Row.X, Maps.AxisUnit.None) },
+            { "x", "x", point => TableCells.Value(point.Row.X, AxisUnit.None) },
             { "scenarios", "scenarios", point => TableCells.Count(point.Row.Scenarios) },
             { "value", "value", point => TableCells.Number(point.Value.Number.Value, point.Value.Text) },
             { "value_low", null, point => Number(point.Value.Number.Interval.Low) },

@@ -25,5 +25,5 @@ internal static class EffectFigure
     }
 
     private static Bar BarOf(Effect effect, int row) => new(row, 0, effect.Total, VersionTheme.FillOf(2))
-    { Band = effect.Interval, Tooltip = $"{effect.Name}: {NumberText.Percents(effect.Interval)}" };
+    { Band = effect.Interval, Tooltip = $"{effect.Name}: {effect.Interval.Percents()}" };
 }

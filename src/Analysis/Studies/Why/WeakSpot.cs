@@ -121,7 +121,7 @@ public sealed class WeakSpot
                 + "(95 % confidence)."
             : interval.High > 0.9995 ? $"{Question.Text} in {NumberText.Count(_cases)} of {all} scenarios of {_configName}."
             : $"{Question.Text} in {Percent(Share)} of the scenarios of {_configName}"
-                + (NumberText.Between(interval, Percent) is { } ends ? $" ({ends})." : ".");
+                + (interval.Ends(Percent) is { } ends ? $" ({ends})." : ".");
     }
 
     private IEnumerable<string> PatternLines() => _cases == Survey.Scenarios ? ["  Everywhere."]
@@ -135,6 +135,6 @@ public sealed class WeakSpot
         var named = Effects.Take(_namedEffects).Where(effect => effect.Total >= _leastEffect).ToList();
         var width = named.Select(effect => effect.Name.Length).DefaultIfEmpty().Max();
         return named.Count == 0 ? ["  Nothing that the config varies."] : named.Select(effect => $"  {effect.Name.PadRight(width)}  "
-            + NumberText.WithInterval(effect.Total, effect.Interval, value => value.ToString("0.00", CultureInfo.InvariantCulture)));
+            + effect.Interval.Around(effect.Total, value => value.ToString("0.00", CultureInfo.InvariantCulture)));
     }
 }

@@ -137,7 +137,7 @@ public sealed partial class OpeningTests
         Assert.DoesNotContain(opening.Measures.Columns, column => column.Name == "losses");
         Assert.Equal("none in 8", Cell(opening, "v2", "test_losses").Text);
         var cell = Cell(opening, "v2", "caught_up");
-        Assert.Equal($"2 of 8, 95 % interval {NumberText.Percents(Proportion.Of(2, 8))}", cell.Detail);
+        Assert.Equal($"2 of 8, 95 % interval {Proportion.Of(2, 8).Percents()}", cell.Detail);
     }
 
     [Fact]

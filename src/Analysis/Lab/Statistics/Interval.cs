@@ -25,6 +25,16 @@ internal readonly record struct Interval(double Low, double High)
     /// <summary>Whether a number lies in the interval, its ends included.</summary>
     public bool Contains(double value) => !(value < Low) && !(value > High);
 
+    /// <summary>Its ends as shares: 12 % – 15 %.</summary>
+    public string Percents() => $"{NumberText.Percent(Low)} – {NumberText.Percent(High)}";
+
+    /// <summary>Its ends; null if one is missing or both read the same.</summary>
+    public string? Ends(Func<double, string> text) =>
+        double.IsNaN(Low) || double.IsNaN(High) || text(Low) == text(High) ? null : $"{text(Low)} – {text(High)}";
+
+    /// <summary>A value, followed by the interval in brackets if that adds anything.</summary>
+    public string Around(double value, Func<double, string> text) => Ends(text) is { } ends ? $"{text(value)} ({ends})" : text(value);
+
     /// <summary>The error probability of each tail.</summary>
     /// <exception cref="ArgumentOutOfRangeException">The confidence is not between 0 and 1, both excluded.</exception>
     internal static double ErrorOfOneSide(double confidence) =>

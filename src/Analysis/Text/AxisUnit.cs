@@ -1,4 +1,4 @@
-namespace WalSweep.Analysis.Maps;
+namespace WalSweep.Analysis.Text;
 
 /// <summary>What an axis measures, which decides how its values are written.</summary>
 internal enum AxisUnit : byte
