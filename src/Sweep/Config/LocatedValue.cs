@@ -11,6 +11,7 @@ internal sealed class LocatedValue(JsonKind kind, TextPlace place, string text =
     private List<LocatedMember>? _members;
     private List<LocatedValue>? _items;
     private LocatedValue? _parent;
+    private string? _fixedPath;
 
     public JsonKind Kind { get; } = kind;
 
@@ -27,13 +28,13 @@ internal sealed class LocatedValue(JsonKind kind, TextPlace place, string text =
     /// <summary>The path in messages, such as weather.outage.choice[2]. Can be overridden.</summary>
     public string Path
     {
-        get => field ?? _parent switch
+        get => _fixedPath ?? _parent switch
         {
             null => "",
             { Kind: JsonKind.Array } => string.Create(CultureInfo.InvariantCulture, $"{_parent.Path}[{_parent._items!.IndexOf(this)}]"),
             _ => PathOf(_parent.Path, _parent._members!.Find(member => member.Value == this)!.Key),
         };
-        set;
+        set => _fixedPath = value;
     }
 
     public static string PathOf(string parent, string key) => parent.Length == 0 ? key : $"{parent}.{key}";
@@ -61,6 +62,14 @@ internal sealed class LocatedValue(JsonKind kind, TextPlace place, string text =
         Remove(member.Key);
         _members ??= [];
         _members.Add(member);
+    }
+
+    /// <summary>Gives a member another key. Messages keep the key as it was typed.</summary>
+    public void Rename(LocatedMember member, string key)
+    {
+        member.Value._fixedPath = member.Value.Path;
+        Remove(member.Key);
+        Borrow(member with { Key = key });
     }
 
     public void Remove(string key) => _members?.RemoveAll(member => member.Key == key);

@@ -63,10 +63,7 @@ internal static class NodeReader
             errors.Add(given.Value, $"on a node, this means the same as {_deadDisk}; give only one of them");
         }
 
-        // Messages keep the key as it was typed.
-        given.Value.Path = given.Value.Path;
-        weather.Borrow(given with { Key = _deadDisk });
-        weather.Remove(_shortDeadDisk);
+        weather.Rename(given, _deadDisk);
     }
 
     /// <summary>Gives specs the settings of a node. A search of the bandwidth then uses the unit in which it was typed.</summary>
