@@ -66,14 +66,8 @@ internal sealed class FleetVerb() : Verb(FleetSpec.Key, $"walsweep fleet {Shippe
         return command;
     }
 
-    public override string? Hint(Exception failure) => failure switch
-    {
-        ConfigException { Errors: [{ Place.File: CompareTerm.Option } first, ..] }
-            when first.Message.StartsWith("unknown", StringComparison.Ordinal) =>
-            $"For one class or incident, give the key alone, and use {FleetSpec.OnlyOption}. To change volumes or per_year, use --set.",
-        ConfigException refusal when !File.Exists(refusal.Errors[0].Place.File) => PathSuggestion.ForConfig(refusal),
-        _ => null,
-    };
+    public override string? Hint(Exception failure) =>
+        failure is ConfigException refusal && !File.Exists(refusal.Errors[0].Place.File) ? PathSuggestion.ForConfig(refusal) : null;
 
     private static FleetStudy Run(
         FleetSpec fleet, Func<SweepConfig, ComparisonQuestion?> questionOf, int threads, Streams streams, CancellationToken stop)

@@ -102,11 +102,20 @@ public sealed class FleetVerbTests : IDisposable
     [InlineData("only the link limits it", "--set", "bandwidth=1GB/s", "--set", "rebuild_rate=x2")]
     [InlineData("Give the size itself", "--set", "entry_bytes=x2")]
     [InlineData("change it with --set", "--compare", "order=arrival,catchups_first")]
+    [InlineData("change it with --set", "--compare", "outage.per_year=1,2")]
     [InlineData("a class has no outage", "--set", "db.outage=x2")]
     [InlineData("expected a limit as in \"lost_writes<0.01/year\"", "--compare", "retention_bytes", "--goal", "lost_writes<1%")]
     [InlineData("Allow more than once in 1 billion years", "--compare", "retention_bytes", "--goal", "lost_writes=0")]
     public void A_wrong_option_is_refused(string message, params string[] options) =>
         MessageAssert.Has(message, Fleet(ExitCode.Usage, _config, options).Errors);
+
+    [Fact]
+    public void A_misspelt_key_gets_no_hint_about_classes()
+    {
+        var errors = Fleet(ExitCode.Usage, _config, "--compare", "retension_bytes=1GiB,2GiB").Errors;
+        MessageAssert.Has("did you mean \"retention_bytes\"", errors);
+        Assert.DoesNotContain("--only", errors, StringComparison.Ordinal);
+    }
 
     [Fact]
     public void Too_many_pairs_are_refused_and_other_commands_point_to_this_one()

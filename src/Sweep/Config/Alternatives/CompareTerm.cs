@@ -96,9 +96,15 @@ internal sealed record CompareTerm(string Key, IReadOnlyList<string> Values, Tex
             return $"; to compare versions, write {Protocol}=VERSION,VERSION";
         }
 
-        if (Key is NodeReader.OrderKey or ServerSpec.VolumesKey)
+        var ownKey = Key.Split('.')[^1];
+        if (ownKey is NodeReader.OrderKey or ServerSpec.VolumesKey or FleetSpec.PerYearKey)
         {
             return "; in a fleet or a server, change it with --set";
+        }
+
+        if (Keys.Contains(ownKey))
+        {
+            return $"; give the key alone, and use {FleetSpec.OnlyOption} for one class or incident of a fleet";
         }
 
         if (Rule.All.Any(rule => rule.Name == Key))
