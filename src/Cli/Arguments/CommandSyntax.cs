@@ -88,7 +88,12 @@ internal static class CommandSyntax
 
     private static string Unexpected(string name, string expected, string found) => $"{name}: expected {expected}, found \"{found}\"";
 
-    /// <summary>An option as it was typed.</summary>
-    public static IEnumerable<string> WordsOf(OptionResult given) =>
+    /// <summary>The options that were typed and are wanted, as words for another command.</summary>
+    public static string[] TypedOptions(ParseResult call, Predicate<Option> isWanted) =>
+    [
+        .. call.CommandResult.Children.OfType<OptionResult>().Where(given => !given.Implicit && isWanted(given.Option)).SelectMany(WordsOf),
+    ];
+
+    private static IEnumerable<string> WordsOf(OptionResult given) =>
         given.Tokens.Count == 0 ? [given.Option.Name] : given.Tokens.SelectMany(token => (string[])[given.Option.Name, token.Value]);
 }

@@ -96,7 +96,7 @@ internal sealed class ConfigArguments(Argument<string> path)
             catch (ConfigException refusal) when (Compare?.WordsIn(call) is [_, ..] words
                 && refusal.Errors.All(error => error.NeedsSeparateRuns))
             {
-                var commands = SeparateRuns.For(call, Read(call), words);
+                var commands = SeparateRuns.For(call, WordIn(call), Read(call), words);
                 const string Remedy = "To compare two setups, run each with --set, and then use diff";
                 var ending = commands is null ? "." : $":{commands}";
                 throw new UsageException($"{CompareTerm.Option}: {refusal.Errors[0].Message}\n{Remedy}{ending}");

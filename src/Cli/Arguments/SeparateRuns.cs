@@ -8,13 +8,15 @@ namespace WalSweep.Cli;
 /// <summary>The commands for a comparison that does not fit one sweep: a run for each of two setups, and their diff.</summary>
 internal static class SeparateRuns
 {
+    private const string _run = "run";
+
     /// <summary>One setup has the first value of each key, and the other the last. Null unless the words list values for each.</summary>
-    public static string? For(ParseResult call, SweepConfig sweep, IEnumerable<string> words)
+    public static string? For(ParseResult call, string config, SweepConfig sweep, IEnumerable<string> words)
     {
         var terms = words.SelectMany(word => CompareTerm.Split(word, default)).ToList();
         var versions = terms.Find(term => term.ListsVersions);
         terms.RemoveAll(term => term.Key == CompareTerm.Protocol);
-        if (call.CommandResult.Command.Name != "run" || terms.Exists(term => term.Values.Count == 0))
+        if (call.CommandResult.Command.Name != _run || terms.Exists(term => term.Values.Count == 0))
         {
             return null;
         }
@@ -25,9 +27,7 @@ internal static class SeparateRuns
         // Of two keys, only the entry size needs separate runs. Each run can still compare the other key.
         var other = terms.Count == CompareTerm.MostKeys ? terms.Find(term => term.Key != VolumeParameters.EntryBytes.Key) : null;
         terms.RemoveAll(term => term == other);
-        string[] replaced = [CompareTerm.Option, "--out"];
-        var typed = call.Tokens.Select(token => token.Value).ToList();
-        var kept = typed.Where((word, at) => !replaced.Contains(word) && (at == 0 || !replaced.Contains(typed[at - 1])));
+        var kept = CommandSyntax.TypedOptions(call, option => option.Name is not (CompareTerm.Option or "--out"));
         var remaining = new[] { other, versions }.OfType<CompareTerm>().Select(term => term.ToString());
         string[] compared = [.. remaining.DefaultIfEmpty(CompareTerm.Protocol)];
         string[] compareOptions = [.. compared.SelectMany(term => new[] { CompareTerm.Option, term })];
@@ -37,7 +37,7 @@ internal static class SeparateRuns
             string[] Setting(CompareTerm term) => ["--set", $"{ParameterSpace.Find(term.Key)?.Path ?? term.Key}={term.Values[place]}"];
             string[] settings = [.. terms.SelectMany(Setting)];
             folders.Add(SweepArguments.FolderFor($"{sweep.Name}-{SweepCommands.TagOf(sweep, [.. settings, .. compared])}", given: null));
-            commands.Add(CommandText.Of([.. kept, .. settings, .. compareOptions, "--out", folders[^1]]));
+            commands.Add(CommandText.Of([_run, config, .. kept, .. settings, .. compareOptions, "--out", folders[^1]]));
         }
 
         commands.Add(CommandText.Of(["diff", .. folders]));

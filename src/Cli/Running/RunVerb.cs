@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.CommandLine.Parsing;
 using WalSweep.Analysis.CellTables;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Experiments;
@@ -120,13 +119,10 @@ internal sealed class RunVerb() : Verb("run", "walsweep run regions")
     };
 
     /// <summary>The options that were typed, except those that say which sweep to run and where.</summary>
-    private static string[] OptionsToKeep(ParseResult? call) =>
-    [
-        .. from given in call?.CommandResult.Children.OfType<OptionResult>() ?? []
-           where !given.Implicit && given.Option.Name is not ("--out" or "--set" or ConfigChange.ProtocolsOption or SweepId.Option)
-           from word in CommandSyntax.WordsOf(given)
-           select word,
-    ];
+    private static string[] OptionsToKeep(ParseResult? call) => call is null
+        ? []
+        : CommandSyntax.TypedOptions(
+            call, option => option.Name is not ("--out" or "--set" or ConfigChange.ProtocolsOption or SweepId.Option));
 
     /// <summary>Loads code while the config is read. Nobody waits for it: a failure happens again in the work that needs it.</summary>
     private static void WarmUpOnIdleCore() => _ = Task.Run(() =>

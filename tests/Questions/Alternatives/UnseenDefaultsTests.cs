@@ -241,6 +241,20 @@ public sealed class UnseenDefaultsTests
         Assert.All(commands, words => TestCli.Expect(ExitCode.Done, [.. words.Select(InFolder)]));
     }
 
+    /// <summary>After "--", an option would be taken for an argument.</summary>
+    [Fact]
+    public void The_commands_for_separate_runs_keep_other_options_however_they_were_typed()
+    {
+        using var folder = new TemporaryFolder();
+        var config = ConfigFiles.Write(folder, Cluster);
+        var options = "--out=old --threads=1 --no-slides --compare=entry_bytes=1KiB,8KiB --set write_rate=2MB/s --".Split(' ');
+
+        var command = CommandsIn(TestCli.Expect(ExitCode.Usage, ["run", .. options, config]).Errors)[0];
+
+        Assert.Equal(["run", config, "--threads", "1", "--no-slides", "--set", "write_rate=2MB/s"], command[..7]);
+        Assert.Empty(command.Intersect(["--", "old"]));
+    }
+
     private static List<string[]> CommandsIn(string text) =>
     [
         .. text.Split('\n').Where(line => line.StartsWith("    walsweep ", StringComparison.Ordinal))

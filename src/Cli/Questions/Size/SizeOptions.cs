@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.CommandLine.Parsing;
 using WalSweep.Questions.Sizing;
 using WalSweep.Readers;
 using static WalSweep.Cli.CommandSyntax;
@@ -53,13 +52,7 @@ internal sealed class SizeOptions
             Cluster = _cluster.Read(result),
             WritesPath = result.GetValue(_history),
             WritesChoice = _writes.Read(result),
-            OtherWords =
-            [
-                .. from given in result.CommandResult.Children.OfType<OptionResult>()
-                   where !given.Implicit && !_log.All.Concat(_writes.All).Contains(given.Option)
-                   from word in WordsOf(given)
-                   select word,
-            ],
+            OtherWords = TypedOptions(result, option => !_log.All.Concat(_writes.All).Contains(option)),
             OutageText = outage?.Text,
             OutageS = outage?.Value ?? 0,
             Retention = result.GetValue(_cluster.Retention)?.FirstOrDefault(),
