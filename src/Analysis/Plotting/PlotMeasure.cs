@@ -6,9 +6,10 @@ namespace WalSweep.Analysis.Plotting;
 /// <summary>The value of <c>--show</c>: a measure, all three outcomes, or a statistic of a column.</summary>
 internal sealed record PlotMeasure(Measure Measure)
 {
-    /// <summary>Each trial has exactly one of these. So "rebuilt" is about the first recovery here.</summary>
-    internal static readonly PlotMeasure CaughtUp = new(Measure.CaughtUp), NotRecovered = new(Measure.NotRecovered);
-    internal static readonly PlotMeasure Rebuilt = new(Measure.FirstRebuilt with { Key = Measure.Rebuilt.Key });
+    /// <summary>Each trial has exactly one of these.</summary>
+    internal static readonly PlotMeasure
+        CaughtUp = new(Measure.CaughtUp), Rebuilt = new(Measure.FirstRebuilt), NotRecovered = new(Measure.NotRecovered);
+
     internal static readonly PlotMeasure[] Outcomes = [CaughtUp, Rebuilt, NotRecovered];
 
     /// <summary>All three outcomes at once.</summary>
@@ -54,12 +55,9 @@ internal sealed record PlotMeasure(Measure Measure)
     };
 
     /// <summary>A trial that voids a measure has the value ∞, so its cell gets no number.</summary>
-    internal static PlotMeasure For(Measure measure) => measure switch
-    {
-        _ when measure == Measure.Rebuilt => new(measure) { Name = "any_rebuild" },
-        { VoidedBy.Value: { } voids } => new(measure with { Value = TrialValue.If(voids, double.PositiveInfinity, measure.Value!) }),
-        _ => new(measure),
-    };
+    internal static PlotMeasure For(Measure measure) => measure.VoidedBy?.Value is { } voids
+        ? new(measure with { Value = TrialValue.If(voids, double.PositiveInfinity, measure.Value!) })
+        : new(measure);
 
     /// <exception cref="ConfigException">There is no such measure.</exception>
     internal static PlotMeasure Parse(string? typed, SweepFields fields)

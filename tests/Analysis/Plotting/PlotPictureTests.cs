@@ -19,7 +19,7 @@ public sealed class PlotPictureTests(PlottedSweep sweep, FaultSweep faults)
 
     [Theory]
     [InlineData("caught_up", "durability", 1)]
-    [InlineData("rebuilt", "durability", 1)]
+    [InlineData("first_rebuilt", "durability", 1)]
     [InlineData("outcome", "durability", 1)]
     [InlineData("outcome", null, 0.8)]
     public void The_red_area_is_the_share_not_recovered(string show, string? up, double filled)
@@ -35,7 +35,7 @@ public sealed class PlotPictureTests(PlottedSweep sweep, FaultSweep faults)
     }
 
     [Theory]
-    [InlineData("--show rebuilt", "area: share that never recovers")]
+    [InlineData("--show first_rebuilt", "area: share that never recovers")]
     [InlineData("--across outage", "share that never recovers")]
     [InlineData("--across outage --minus v1_5", "Never recovers: ")]
     [InlineData("--across burst_factor", "Only scenarios with a burst.")]

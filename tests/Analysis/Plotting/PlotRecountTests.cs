@@ -35,7 +35,7 @@ public sealed class PlotRecountTests(PlottedSweep sweep, FaultSweep faults, ITes
     private static readonly (string Name, string Value, string Statistic, double Error)[] _measures =
     [
         ("caught_up", $"(not {Failed} and path in ('no_gap', 'catchup'))::int", "avg(v)", 1e-12),
-        ("rebuilt", $"(not {Failed} and path like '%rebuild')::int", "avg(v)", 1e-12),
+        ("first_rebuilt", $"(not {Failed} and path like '%rebuild')::int", "avg(v)", 1e-12),
         ("not_recovered", $"{Failed}::int", "avg(v)", 1e-12),
         ("lost_writes", "(lost_entries > 0)::int", "avg(v)", 1e-12),
         ("no_rebuild", $"(not {Failed} and rebuilds = 0)::int", "avg(v)", 1e-12),
@@ -43,7 +43,7 @@ public sealed class PlotRecountTests(PlottedSweep sweep, FaultSweep faults, ITes
         ("failover", "(promotions > 0)::int", "avg(v)", 1e-12),
         ("write_stall_mean", Stall, "avg(v)", 1e-6),
         ("write_stall_max", Stall, "max(v)", 1e-12),
-        ("any_rebuild", "(rebuilds > 0)::int", "avg(v)", 1e-12),
+        ("rebuilt", "(rebuilds > 0)::int", "avg(v)", 1e-12),
         ("peak_wal", "wal_peak_bytes", "max(v)", LogHistogram.RelativeError),
         ("recovery_mean", Slowest, "avg(v)", 1e-6),
         ("recovery_s_median", Recovery, "quantile_disc(v, 0.5)", LogHistogram.RelativeError),

@@ -103,7 +103,7 @@ internal sealed partial record Measure
     { Title = "How often the replica catches up", IsMoreBetter = true };
 
     internal static readonly Measure FirstRebuilt = Share("first_rebuilt", "rebuilt first", CopiesFirst & Recovers) with
-    { Name = "rebuilt", Title = "How often the first recovery is a rebuild" };
+    { Title = "How often the first recovery is a rebuild" };
 
     internal static readonly Measure ByAccident = Share(OutcomeKind.RebuiltByAccident, FirstRebuilt.Value! & !IsExplicit);
 

@@ -130,7 +130,7 @@ public sealed class OneDefinitionTests
     {
         var goal = Goal.Parse($"{measure.Key}={(measure.IsMoreBetter ? "100%" : "0")}");
         Assert.Equal(measure == Measure.Rebuilt ? Measure.NoRebuild : measure, goal.Measure);
-        Assert.Contains(PlotMeasure.Named, shown => shown.Label == measure.Heading);
+        Assert.Contains(PlotMeasure.Named, shown => (shown.Name, shown.Label) == (measure.Key, measure.Heading));
         Assert.Contains(measure, ComparedColumn.OfTrials);
         var columns = ComparedColumn.All.Concat(ComparedColumn.OfFile).Select(column => column.Shown);
         Assert.Contains(measure, columns.Concat([Measure.NoRebuild, Measure.WriteStall]));
@@ -140,8 +140,7 @@ public sealed class OneDefinitionTests
     private static double Plotted(JudgedSweep sweep, Measure measure, ProtocolVersion version)
     {
         var (layout, config, audit) = StoredSweep.Find(sweep.Layout);
-        var name = Array.Find(PlotMeasure.Named, one => one.Label == measure.Heading)?.Name ?? measure.Key;
-        var request = new PlotRequest { Across = "burst", Show = name };
+        var request = new PlotRequest { Across = "burst", Show = measure.Key };
         var cells = PlotCounts.Of(layout, config, audit, request with { Protocols = [version.Name] }, progress: null, default).Values;
         Assert.Equal(_scenarios, cells.TrialsIn(0));
         return cells.ValueOf(0);
