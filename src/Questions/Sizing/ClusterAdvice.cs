@@ -1,3 +1,5 @@
+using WalSweep.Analysis.Statistics;
+
 namespace WalSweep.Questions.Sizing;
 
 /// <summary>Sentences shared by all answers about a cluster. <paramref name="isDecimal"/> applies to sizes other than retentions.</summary>
@@ -65,21 +67,6 @@ internal sealed class ClusterAdvice(OutageTrials trials, RetentionUnit unit, boo
     public double RoundRateUp(double bytesPerS) =>
         trials.Cluster.TypedLogRate?.RoundUp(bytesPerS) ?? SizeText.RoundedUpBytes(bytesPerS, isDecimal: true);
 
-    /// <summary>The largest number in a range for which a monotonic condition is true; the first if it never is.</summary>
-    public static double Bisect(double first, double last, Predicate<double> isTrue)
-    {
-        for (var step = 0; step < 60 && last - first > 1e-4 * Math.Abs(first); step++)
-        {
-            var middle = (first + last) / 2;
-            (first, last) = isTrue(middle) ? (middle, last) : (first, middle);
-        }
-
-        return first;
-    }
-
-    /// <summary>The smallest number in a range for which a monotonic condition is true; the last if it never is.</summary>
-    public static double Least(double first, double last, Predicate<double> isTrue) => -Bisect(-last, -first, number => isTrue(-number));
-
     /// <summary>The same question for changed parameters.</summary>
     public ClusterAdvice For(OutageTrials changed) => new(changed, unit, isDecimal, keptToday);
 
@@ -98,7 +85,7 @@ internal sealed class ClusterAdvice(OutageTrials trials, RetentionUnit unit, boo
     public double LongestWith(double retentionBytes)
     {
         bool IsEnough(double outageS) => Worst(outageS).Bytes <= retentionBytes;
-        var longestS = IsEnough(LongestS) ? LongestS : !IsEnough(0) ? 0 : Bisect(0, LongestS, IsEnough);
+        var longestS = IsEnough(LongestS) ? LongestS : !IsEnough(0) ? 0 : Bisection.Largest(0, LongestS, IsEnough);
         return Worst(WithMargin(longestS)).Obstacle == Cause.BudgetRounds
             ? Math.Max(0, ((longestS + trials.ReconnectS) / _roundsMargin) - trials.ReconnectS)
             : longestS;

@@ -1,3 +1,5 @@
+using WalSweep.Analysis.Statistics;
+
 namespace WalSweep.Questions.Sizing;
 
 /// <summary>What a rebuild needs, under one of WalSweep's versions. Real servers have their own advice.</summary>
@@ -96,7 +98,7 @@ internal sealed class CopyAdvice(ClusterAdvice advice, (double Bytes, double Tim
         var windowBytes = trials.Parameters.CheckpointWindowBytes;
         bool IsEnough(double bytes) => trimming.CopySucceeds(copy, bytes);
         var needsSize = KeepsUp(trials) && !IsEnough(windowBytes) && IsEnough(LeastRetention.MostBytes);
-        return needsSize ? ClusterAdvice.Least(windowBytes, LeastRetention.MostBytes, IsEnough) : null;
+        return needsSize ? Bisection.Least(windowBytes, LeastRetention.MostBytes, IsEnough) : null;
     }
 
     /// <summary>What is kept once the advice is followed.</summary>

@@ -1,3 +1,5 @@
+using WalSweep.Analysis.Statistics;
+
 namespace WalSweep.Questions.Sizing;
 
 /// <summary>How long the free space for the log lasts, and which sizes fit in it.</summary>
@@ -35,7 +37,7 @@ internal sealed class DiskAdvice(ClusterAdvice advice, double freeBytes, KeptTod
 
             // The history repeats, so the mean rate is right to within one repetition.
             var meanS = freeBytes / history.MeanPerS;
-            return ClusterAdvice.Bisect(
+            return Bisection.Largest(
                 Math.Max(0, meanS - history.SpanS), meanS + history.SpanS, timeS => advice.MostWrittenIn(timeS) < freeBytes);
         }
     }

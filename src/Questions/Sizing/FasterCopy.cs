@@ -1,3 +1,5 @@
+using WalSweep.Analysis.Statistics;
+
 namespace WalSweep.Questions.Sizing;
 
 /// <summary>A copy that ends much sooner than the catch-up of an outage.</summary>
@@ -26,7 +28,7 @@ internal sealed record FasterCopy(SizedOutage Outage, double RecoveryS, double B
 
         bool ReplayIsFaster(double lengthS) => advice.Worst(lengthS) is { Bytes: < double.PositiveInfinity } shorter
             && shorter.CatchUpS <= recoveryS;
-        var breakEvenS = ClusterAdvice.Bisect(0, caughtUp.LengthS, ReplayIsFaster);
+        var breakEvenS = Bisection.Largest(0, caughtUp.LengthS, ReplayIsFaster);
         var shorterBytes = advice.Covered(breakEvenS)?.Bytes ?? 0;
         var forReplayBytes = Math.Min(shorterBytes, Math.Min(caughtUp.Bytes, SizeDecision.ShareOfRoom * roomBytes));
         var forBothBytes = Math.Max(forCopyBytes, forReplayBytes);

@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Statistics;
 
 namespace WalSweep.Questions.Sizing;
 
@@ -9,7 +10,7 @@ namespace WalSweep.Questions.Sizing;
 /// <remarks>The first trial keeps everything and shows roughly what was needed, so bisection usually ends at once.</remarks>
 /// <param name="version">The version.</param>
 /// <param name="tolerance">The allowed relative overshoot; never less than one entry.</param>
-internal struct LeastRetention(ProtocolVersion version, double tolerance)
+internal sealed class LeastRetention(ProtocolVersion version, double tolerance)
 {
     /// <summary>The largest retention that a config allows.</summary>
     public const double MostBytes = 1L << 46;
@@ -68,13 +69,14 @@ internal struct LeastRetention(ProtocolVersion version, double tolerance)
             (least, enough) = (window, least);
         }
 
-        while (enough - least > Math.Max(parameters.EntryBytes, tolerance * enough))
-        {
-            var middle = (least + enough) / 2;
-            (least, enough) = IsEnough(middle, timeline) ? (least, middle) : (middle, enough);
-        }
+        return Narrow(enough, least, [.. timeline]);
+    }
 
-        return enough;
+    private double Narrow(double enough, double tooLittle, Fault[] timeline)
+    {
+        double? Between(double more, double less) =>
+            more - less > Math.Max(_parameters.EntryBytes, tolerance * more) ? (less + more) / 2 : null;
+        return Bisection.Narrow(enough, tooLittle, bytes => IsEnough(bytes, timeline), Between);
     }
 
     /// <summary>
@@ -95,7 +97,7 @@ internal struct LeastRetention(ProtocolVersion version, double tolerance)
         return isCopied && _state.Result.Reason != Cause.CopyingFaster ? LastCause(timeline) : reason;
     }
 
-    private readonly Cause LastCause(ReadOnlySpan<Fault> timeline) =>
+    private Cause LastCause(ReadOnlySpan<Fault> timeline) =>
         DecidingCause.Of(version, new Scenario(in _parameters, timeline), _state.Result.Reason).Cause;
 
     /// <summary>A reservation that ends early only shows as missing WAL. Rerunning with all WAL retained shows why it ended.</summary>
@@ -106,7 +108,7 @@ internal struct LeastRetention(ProtocolVersion version, double tolerance)
     }
 
     /// <summary>Two close sizes that probably bracket the answer.</summary>
-    private readonly (double Less, double More) Guess(in ScenarioParameters parameters, double guessBytes)
+    private (double Less, double More) Guess(in ScenarioParameters parameters, double guessBytes)
     {
         ref readonly var outcome = ref _state.Result;
         if (version.HasWalTimer)

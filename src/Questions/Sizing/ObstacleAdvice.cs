@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Statistics;
 
 namespace WalSweep.Questions.Sizing;
 
@@ -100,7 +101,7 @@ internal sealed class ObstacleAdvice(ClusterAdvice advice)
         OutageTrials With(double rounds) => _trials.With(parameters => parameters with { MaxRounds = Math.Floor(rounds) });
         bool Helps(double rounds) => double.IsFinite(Worst(With(rounds), outage).Bytes) && HasRoundsToSpare(With(rounds), outage);
         var (today, most) = (_trials.Parameters.MaxRounds, RecoveryParameters.MaxRounds.Max);
-        var least = Helps(most) ? ClusterAdvice.Least(today, most, Helps) : today;
+        var least = Helps(most) ? Bisection.Least(today, most, Helps) : today;
         return least > today ? Cure($"Raise max_rounds from {(long)today} to {(long)least}.", With(least), outage) : null;
     }
 
@@ -153,6 +154,6 @@ internal sealed class ObstacleAdvice(ClusterAdvice advice)
         }
 
         var leastFactor = _trials.LeastReplayShare;
-        return Helps(_maxReplayFactor) ? advice.RoundRateUp(written * ClusterAdvice.Least(leastFactor, _maxReplayFactor, Helps)) : null;
+        return Helps(_maxReplayFactor) ? advice.RoundRateUp(written * Bisection.Least(leastFactor, _maxReplayFactor, Helps)) : null;
     }
 }

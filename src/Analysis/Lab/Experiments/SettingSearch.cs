@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Statistics;
 using WalSweep.Sweep.Running;
 
 namespace WalSweep.Analysis.Experiments;
@@ -139,15 +140,6 @@ internal sealed class SettingSearch
         return isPassing ? edge : null;
     }
 
-    /// <summary>Bisects until it has a passing value whose neighbour fails.</summary>
-    private int Narrow(int passing, int failing, Func<SettingChange, bool> passes)
-    {
-        while (Math.Abs(passing - failing) > 1)
-        {
-            var middle = (passing + failing) / 2;
-            (passing, failing) = passes(Values[middle]) ? (middle, failing) : (passing, middle);
-        }
-
-        return passing;
-    }
+    private int Narrow(int passing, int failing, Func<SettingChange, bool> passes) =>
+        (int)Bisection.Whole(passing, failing, index => passes(Values[(int)index]));
 }

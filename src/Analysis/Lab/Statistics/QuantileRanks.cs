@@ -41,16 +41,7 @@ internal readonly record struct QuantileRanks(long Low, long High)
     /// <param name="perMille">1…1000.</param>
     public static long Nearest(long count, int perMille) => (long)(((Int128)count * perMille + 999) / 1000);
 
-    /// <summary>The largest rank with P(X ≤ rank − 1) ≤ error, by bisection.</summary>
-    private static long LowRank(long count, double share, double logError)
-    {
-        var (low, high) = (0L, count + 1);
-        while (high - low > 1)
-        {
-            var middle = low + ((high - low) / 2);
-            (low, high) = BinomialTails.LogAtMost(middle - 1, count, share) <= logError ? (middle, high) : (low, middle);
-        }
-
-        return low;
-    }
+    /// <summary>The largest rank with P(X ≤ rank − 1) ≤ error.</summary>
+    private static long LowRank(long count, double share, double logError) =>
+        Bisection.Whole(passing: 0, failing: count + 1, rank => BinomialTails.LogAtMost(rank - 1, count, share) <= logError);
 }

@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Statistics;
 using WalSweep.Sweep.Scenarios;
 using static WalSweep.Sweep.Space.RecoveryParameters;
 using static WalSweep.Sweep.Space.VolumeParameters;
@@ -55,20 +56,9 @@ internal sealed class ClusterFitting(SpaceSpecs config, List<Variant> variants)
             return;
         }
 
-        var invalid = target;
-        for (var halving = 0; halving < MostHalvings && double.IsFinite(valid + invalid); halving++)
-        {
-            var between = valid * invalid > 0 ? Math.Sqrt(valid * invalid) : (valid + invalid) / 2;
-            var isValid = TrySet(parameter, between);
-            if (isValid)
-            {
-                valid = between;
-            }
-            else
-            {
-                invalid = between;
-            }
-        }
+        static double? Between(double one, double other) =>
+            !double.IsFinite(one + other) ? null : one * other > 0 ? Math.Sqrt(one * other) : (one + other) / 2;
+        Bisection.Narrow(valid, target, value => TrySet(parameter, value), Between, MostHalvings);
     }
 
     /// <summary>Makes a parameter a multiple of another. If it cannot go far enough, the other goes the opposite way.</summary>
