@@ -24,7 +24,6 @@ internal sealed class ChainTrial(ProtocolVersion version)
     private static readonly double _heldCopyBytesPerS = RecoveryParameters.RebuildRate.Min;
 
     private readonly ChainTimeline _timeline = new();
-    private readonly Cursor _history = new(), _future = new();
 
     /// <summary>For each node, the incident from which it is back last.</summary>
     private readonly NodeRecovery?[] _recoveries = new NodeRecovery?[ScenarioParameters.MaxReplicas + 1];
@@ -37,6 +36,10 @@ internal sealed class ChainTrial(ProtocolVersion version)
     /// <summary>The volume's parameters on a free link.</summary>
     public ref readonly ScenarioParameters Parameters => ref _own;
 
+    private Cursor History => field ??= new(_recoveries);
+
+    private Cursor Future => field ??= new(_recoveries);
+
     /// <summary>Starts a new volume.</summary>
     public ChainOutcome Begin(in ScenarioParameters own, ChainIncident first)
     {
@@ -45,15 +48,15 @@ internal sealed class ChainTrial(ProtocolVersion version)
         _timeline.Clear();
         Array.Clear(_recoveries);
         var expectedBytesPerS = new VolumeRates(node: 0, version, in own, first.Sample.Limits.CopyBytesPerS).ExpectedCopyBytesPerS(in own);
-        _history.Start(version, own with { RebuildRateBytesPerS = expectedBytesPerS, EventBudget = 0, HorizonS = 0 });
+        History.Start(version, own with { RebuildRateBytesPerS = expectedBytesPerS, EventBudget = 0, HorizonS = 0 });
         return Add(first);
     }
 
     /// <summary>Moves the history on to just before a time in the window, and says which node is the primary then.</summary>
     public int PrimaryAt(double timeS)
     {
-        RunUntil(_history, timeS);
-        return _history.Trial.State.PrimaryNode;
+        RunUntil(History, timeS);
+        return History.Trial.State.PrimaryNode;
     }
 
     /// <summary>Whether any incident of the chain has taken a node away.</summary>
@@ -64,7 +67,7 @@ internal sealed class ChainTrial(ProtocolVersion version)
     {
         _timeline.Add(incident.Faults);
         NoteRecoveries(incident);
-        ref var parameters = ref _history.Trial.State.Parameters;
+        ref var parameters = ref History.Trial.State.Parameters;
         parameters.EventBudget = (int)Math.Min(int.MaxValue, (long)parameters.EventBudget + Math.Max(_leastEvents, _own.EventBudget));
         var crowdedUntilS = incident.BackS + Math.Max(incident.Sample.CopyWaitS, incident.Sample.Link.EndS);
         parameters.HorizonS = Math.Max(parameters.HorizonS, Math.Max(_timeline.LastS, crowdedUntilS) + _healingS);
@@ -79,18 +82,18 @@ internal sealed class ChainTrial(ProtocolVersion version)
     public (ScenarioParameters Parameters, Fault[] Timeline) Flatten(in ScenarioParameters own, IReadOnlyList<ChainIncident> incidents)
     {
         Begin(in own, incidents[0]);
-        var startBytesPerS = _history.Trial.State.Parameters.WholeRebuildBytesPerS;
-        _history.Applied = [];
+        var startBytesPerS = History.Trial.State.Parameters.WholeRebuildBytesPerS;
+        History.Applied = [];
         foreach (var incident in incidents.Skip(1))
         {
-            RunUntil(_history, incident.StartS);
+            RunUntil(History, incident.StartS);
             Add(incident);
         }
 
-        RunUntil(_history, double.PositiveInfinity);
-        ref readonly var last = ref _history.Trial.State.Parameters;
-        Fault[] timeline = [.. _history.Applied];
-        _history.Applied = null;
+        RunUntil(History, double.PositiveInfinity);
+        ref readonly var last = ref History.Trial.State.Parameters;
+        Fault[] timeline = [.. History.Applied];
+        History.Applied = null;
         var flat = own with { RebuildRateBytesPerS = startBytesPerS, HorizonS = last.HorizonS, EventBudget = last.EventBudget };
         return (flat, timeline);
     }
@@ -109,15 +112,15 @@ internal sealed class ChainTrial(ProtocolVersion version)
 
     private ChainOutcome RunToEnd(double horizonS)
     {
-        _future.CopyFrom(_history);
-        ref var state = ref _future.Trial.State;
+        Future.CopyFrom(History);
+        ref var state = ref Future.Trial.State;
         state.Parameters.HorizonS = horizonS;
-        RunUntil(_future, double.PositiveInfinity);
-        _future.Trial.Continue([], double.PositiveInfinity);
+        RunUntil(Future, double.PositiveInfinity);
+        Future.Trial.Continue([], double.PositiveInfinity);
         var windowEndS = state.Outcome switch
         {
             { Ended: Ending.Unavailable } => _timeline.LastS,
-            { LostEntries: > 0 } => _future.TermBeganS,
+            { LostEntries: > 0 } => Future.TermBeganS,
             { Ended: Ending.Completed or Ending.EventBudget } => state.Outcome.EndS,
             _ => _timeline.LastS + RepairS,
         };
@@ -146,65 +149,8 @@ internal sealed class ChainTrial(ProtocolVersion version)
             }
 
             cursor.Continue(faults[first..cursor.NextFault], nowS);
-            FollowNodes(cursor, nowS);
+            NodeOffer.Follow(cursor, trial, nowS);
         }
-    }
-
-    /// <summary>Gives the trial the rates, and the permit to copy, of the node whose recovery is furthest along.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private void FollowNodes(Cursor cursor, double nowS)
-    {
-        Span<Fault> changes = stackalloc Fault[2];
-        var trial = cursor.Trial;
-        for (var change = 0; change < VolumeTrial.MostChangesAtOnce && !trial.IsOver; change++)
-        {
-            var recovery = LeadingRecovery(in trial.State);
-            var (shareBytesPerS, shareEndsS) = recovery.Sample.Link.At(nowS, recovery.BackS);
-            var lacksPermit = nowS < recovery.CopyFromS && recovery.Sample.CopyWaitS > 0;
-            var holdsCopies = lacksPermit && VolumeRates.IsBehind(in trial.State.Replicas[recovery.Node]);
-            cursor.NextShareS = holdsCopies ? Math.Min(shareEndsS, recovery.CopyFromS) : shareEndsS;
-            var count = recovery.Rates.WriteChanges(ref trial.State, nowS, shareBytesPerS, changes);
-            if (count == 0 && holdsCopies == trial.State.HoldsCopies)
-            {
-                return;
-            }
-
-            if (holdsCopies != trial.State.HoldsCopies)
-            {
-                trial.HoldCopies(holdsCopies, nowS);
-            }
-
-            cursor.Continue(changes[..count], nowS);
-            var copyBytesPerS = holdsCopies ? _heldCopyBytesPerS : trial.State.Parameters.WholeRebuildBytesPerS;
-            cursor.RecordCopyRate(copyBytesPerS, nowS);
-        }
-    }
-
-    /// <summary>All of a volume's nodes have the same rates. A copy decides them before a replay, and that before a wait.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private NodeRecovery LeadingRecovery(in TrialState state)
-    {
-        (NodeRecovery? Recovery, int Rank) leading = (null, int.MaxValue);
-        foreach (var recovery in _recoveries)
-        {
-            var rank = recovery is null ? int.MaxValue : RankOf(in state.Replicas[recovery.Node]);
-            if (rank < leading.Rank)
-            {
-                leading = (recovery, rank);
-            }
-        }
-
-        return leading.Recovery!;
-
-        [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        static int RankOf(in Replica replica) => replica switch
-        {
-            _ when !VolumeRates.IsBehind(in replica) => 4,
-            { Stage: SessionStage.Copy } => 0,
-            { Stage: not SessionStage.None } => 1,
-            { Present: true } => 2,
-            _ => 3,
-        };
     }
 
     /// <summary>A node's way back from an incident.</summary>
@@ -214,14 +160,14 @@ internal sealed class ChainTrial(ProtocolVersion version)
     }
 
     /// <summary>A trial, and how far it has come in the timeline.</summary>
-    private sealed class Cursor
+    private sealed class Cursor(NodeRecovery?[] recoveries) : ITrialOnNode
     {
         public PausingTrial Trial { get; } = new();
 
         public int NextFault { get; set; }
 
         /// <summary>When the leading node's share of the link, or its permit to copy, next changes.</summary>
-        public double NextShareS { get; set; }
+        public double NextShareS { get; private set; }
 
         /// <summary>When the latest primary began to write. Writes are lost at such a moment.</summary>
         public double TermBeganS { get; private set; }
@@ -249,13 +195,54 @@ internal sealed class ChainTrial(ProtocolVersion version)
             Applied?.AddRange(faults);
         }
 
-        /// <summary>While copies are held back, the recorded rate differs from the trial's.</summary>
-        public void RecordCopyRate(double bytesPerS, double nowS)
+        /// <summary>The rates, and the permit to copy, of the node whose recovery is furthest along.</summary>
+        [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+        NodeOffer ITrialOnNode.OfferAt(double nowS)
         {
+            var recovery = LeadingRecovery(in Trial.State);
+            var (shareBytesPerS, shareEndsS) = recovery.Sample.Link.At(nowS, recovery.BackS);
+            var lacksPermit = nowS < recovery.CopyFromS && recovery.Sample.CopyWaitS > 0;
+            var holdsCopies = lacksPermit && VolumeRates.IsBehind(in Trial.State.Replicas[recovery.Node]);
+            NextShareS = holdsCopies ? Math.Min(shareEndsS, recovery.CopyFromS) : shareEndsS;
+            return new(recovery.Rates, shareBytesPerS, holdsCopies);
+        }
+
+        /// <summary>While copies are held back, the recorded rate differs from the trial's.</summary>
+        void ITrialOnNode.Continue(ReadOnlySpan<Fault> faults, double nowS)
+        {
+            Continue(faults, nowS);
+            var bytesPerS = Trial.State.HoldsCopies ? _heldCopyBytesPerS : Trial.State.Parameters.WholeRebuildBytesPerS;
             if (Applied is not null && Applied.FindLast(fault => fault.Kind == FaultKind.RebuildRate).Value != bytesPerS)
             {
                 Applied.Add(new(nowS, FaultKind.RebuildRate, Value: bytesPerS));
             }
+        }
+
+        /// <summary>All of a volume's nodes have the same rates. A copy decides them before a replay, and that before a wait.</summary>
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        private NodeRecovery LeadingRecovery(in TrialState state)
+        {
+            (NodeRecovery? Recovery, int Rank) leading = (null, int.MaxValue);
+            foreach (var recovery in recoveries)
+            {
+                var rank = recovery is null ? int.MaxValue : RankOf(in state.Replicas[recovery.Node]);
+                if (rank < leading.Rank)
+                {
+                    leading = (recovery, rank);
+                }
+            }
+
+            return leading.Recovery!;
+
+            [MethodImpl(MethodImplOptions.AggressiveInlining)]
+            static int RankOf(in Replica replica) => replica switch
+            {
+                _ when !VolumeRates.IsBehind(in replica) => 4,
+                { Stage: SessionStage.Copy } => 0,
+                { Stage: not SessionStage.None } => 1,
+                { Present: true } => 2,
+                _ => 3,
+            };
         }
     }
 }

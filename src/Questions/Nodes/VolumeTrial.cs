@@ -11,11 +11,8 @@ internal readonly record struct VolumeStep(double AtS, LinkUse Use);
 /// </summary>
 /// <param name="number">Its place among the node's volumes.</param>
 /// <param name="drawn">Its scenario.</param>
-internal sealed class VolumeTrial(int number, VolumeScenario drawn)
+internal sealed class VolumeTrial(int number, VolumeScenario drawn) : ITrialOnNode
 {
-    /// <summary>New rates can change a decision, and that can call for new rates. This ends a protocol that never settles.</summary>
-    public const int MostChangesAtOnce = 8;
-
     /// <summary>A change of each rate, and the faults that are due at one moment.</summary>
     [ThreadStatic]
     private static Fault[]? _faultsOfStep;
@@ -25,6 +22,7 @@ internal sealed class VolumeTrial(int number, VolumeScenario drawn)
     private Fault[] _timeline = [];
     private int _nextFault;
     private VolumeRates _rates;
+    private double _shareBytesPerS;
     private bool _wasInSync;
 
     public int Number => number;
@@ -121,24 +119,14 @@ internal sealed class VolumeTrial(int number, VolumeScenario drawn)
     {
         var trial = _trial!;
         var due = TakeFaultsUpTo(nowS);
-        Span<Fault> faults = _faultsOfStep ??= new Fault[2 + ScenarioSource.TimelineCapacity];
-        for (var change = 0; change < MostChangesAtOnce && !trial.IsOver; change++)
+        _shareBytesPerS = shareBytesPerS;
+        if (!trial.IsOver)
         {
-            var count = _rates.WriteChanges(ref State, nowS, shareBytesPerS, faults);
-            var lacksPermit = Permit is CopyPermit.Lacking or CopyPermit.Requested;
-            var holdsCopies = lacksPermit && VolumeRates.IsBehind(in Replica);
-            if (holdsCopies != State.HoldsCopies)
-            {
-                trial.HoldCopies(holdsCopies, nowS);
-            }
-            else if (change > 0 && count == 0)
-            {
-                break;
-            }
-
+            Span<Fault> faults = _faultsOfStep ??= new Fault[NodeOffer.MostFaults + ScenarioSource.TimelineCapacity];
+            var count = OfferAt(nowS).GiveTo(trial, nowS, faults);
             due.CopyTo(faults[count..]);
             trial.Continue(faults[..(count + due.Length)], nowS);
-            due = [];
+            NodeOffer.Follow(this, trial, nowS);
         }
 
         var isInSync = IsInSync;
@@ -147,6 +135,15 @@ internal sealed class VolumeTrial(int number, VolumeScenario drawn)
         NextEventS = Math.Min(Math.Min(trial.NextEventS, NextFaultS), Math.BitIncrement(HorizonS));
         NoteUse(nowS, _rates.UseIn(in State, shareBytesPerS));
     }
+
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public NodeOffer OfferAt(double nowS)
+    {
+        var lacksPermit = Permit is CopyPermit.Lacking or CopyPermit.Requested;
+        return new(_rates, _shareBytesPerS, HoldsCopies: lacksPermit && VolumeRates.IsBehind(in Replica));
+    }
+
+    void ITrialOnNode.Continue(ReadOnlySpan<Fault> faults, double nowS) => _trial!.Continue(faults, nowS);
 
     /// <summary>Runs the rest of its trial, and gives that back for another volume.</summary>
     public PausingTrial Finish(double nowS, double backS)
