@@ -192,13 +192,13 @@ internal sealed class ChainBatch(ChainPlan plan, ProtocolVersion version)
 
     private void Note(int classIndex, ChainIncident incident, in TrialRecord record, double perYear)
     {
-        var before = _incidents.Count == 0 ? default : _records[_incidents.Count - 1].Outcome;
-        _records[_incidents.Count] = record;
+        var earlier = _incidents.Count;
+        _records[earlier] = record;
         _incidents.Add(incident);
         Steps.Add(new(incident.Kind, _incidents[0].Kind.IsRolling, _incidents.Count, perYear));
         foreach (var harm in RareHarm.All)
         {
-            if (harm.IsIn(in record.Outcome) && !harm.IsIn(in before))
+            if (harm.Measure.HappensIn(in record) && (earlier == 0 || !harm.Measure.HappensIn(in _records[earlier - 1])))
             {
                 var key = (harm.Measure.Key, string.Join(' ', _incidents.Select(one => one.Kind.Part)), string.Join(' ', _choices));
                 _harmful[key] = _harmful.TryGetValue(key, out var alike)

@@ -93,6 +93,8 @@ internal sealed record ChainScenario(string FileName, byte[] Json, ProtocolVersi
         }
 
         var parameters = scenario.ParametersOf(scenario.Versions.First(Version.Equals));
-        return harm.IsIn(Simulation.Run(Version.Base, new Scenario(in parameters, [.. scenario.Timeline])));
+        var state = default(TrialState);
+        Simulation.Run(Version.Base, new Scenario(in parameters, [.. scenario.Timeline]), ref state);
+        return harm.Measure.HappensIn(new(in state, weather: default, faults: []));
     }
 }

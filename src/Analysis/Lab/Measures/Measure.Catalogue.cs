@@ -24,18 +24,28 @@ internal sealed partial record Measure
         .Weighed(Topic.Writes, "leaves writes stuck less often", "leaves writes stuck more often");
 
     internal static readonly Measure NoRebuild = InAnswer(Share("no_rebuild", "no rebuild", HasRebuild | !Recovers) with
-    { Title = "How often all replicas recover with no rebuild", IsMoreBetter = true, Margin = OfDelay });
+    {
+        Title = "How often all replicas recover with no rebuild",
+        Verb = "rebuilds or never recovers",
+        IsMoreBetter = true,
+        Margin = OfDelay,
+    });
 
     internal static readonly Measure NotRecovered = InAnswer(Share(OutcomeKind.NotRecovered, !Recovers)
         .Weighed(Topic.Recovery, "leaves fewer replicas unrecovered", "leaves more replicas unrecovered") with
-    { Title = "How often a replica never recovers" });
+    { Title = "How often a replica never recovers", Verb = "never recovers" });
 
     internal static readonly Measure WriteStall = InAnswer(Share("write_stall", "write stall", WithoutWritesS.Reaches(LongStopS)) with
-    { Name = "no_writes_over_a_minute", Title = "How often writes stall for over a minute", Margin = OfDelay });
+    {
+        Name = "no_writes_over_a_minute",
+        Title = "How often writes stall for over a minute",
+        Verb = "stalls writes for over a minute",
+        Margin = OfDelay,
+    });
 
     internal static readonly Measure Lost = InAnswer(Share("lost_writes", "lost writes", LostEntries.Exceeds(0))
         .Unsafe("loses acknowledged writes") with
-    { Name = "losses", Title = "How often acknowledged writes are lost" });
+    { Name = "losses", Title = "How often acknowledged writes are lost", Verb = "loses writes" });
 
     internal static readonly Measure RecoveryP99 =
         InAnswer(Time("recovery_p99", "p99 recovery", SlowestS, Statistic.P99) with { Name = "slowest_s_p99" });
@@ -44,10 +54,10 @@ internal sealed partial record Measure
         InAnswer(Size("peak_wal", "peak WAL", WalPeakBytes, Statistic.Peak) with { Name = "wal_peak_bytes_max" });
 
     internal static readonly Measure Rebuilt =
-        Listed(Share("rebuilt", "rebuilt", HasRebuild) with { Title = "How often any replica is rebuilt" });
+        Listed(Share("rebuilt", "rebuilt", HasRebuild) with { Title = "How often any replica is rebuilt", Verb = "rebuilds" });
 
     internal static readonly Measure Failover =
-        Listed(Share("failover", "failover", Failovers.Exceeds(0)) with { Title = "How often there is a failover" });
+        Listed(Share("failover", "failover", Failovers.Exceeds(0)) with { Title = "How often there is a failover", Verb = "fails over" });
 
     internal static readonly Measure MeanStall =
         Listed(Time("write_stall_mean", "mean write stall", WithoutWritesS) with { VoidedBy = Stuck });
@@ -100,7 +110,7 @@ internal sealed partial record Measure
     // The first recovery: the outcomes, and its time.
     internal static readonly Measure CaughtUp = Share(OutcomeKind.CaughtUp, CopiesFirst | !Recovers)
         .Weighed(Topic.Time, "catches up more often", "catches up less often", OfDelay) with
-    { Title = "How often the replica catches up", IsMoreBetter = true };
+    { Title = "How often the replica catches up", Verb = "does not catch up", IsMoreBetter = true };
 
     internal static readonly Measure FirstRebuilt = Share("first_rebuilt", "rebuilt first", CopiesFirst & Recovers) with
     { Title = "How often the first recovery is a rebuild" };
@@ -155,10 +165,12 @@ internal sealed partial record Measure
 
     // What a failing primary does.
     internal static readonly Measure Leaked =
-        Share("leaks", "discarded writes come back", LeakedEntries.Exceeds(0)).Unsafe("brings discarded writes back");
+        Share("leaks", "discarded writes come back", LeakedEntries.Exceeds(0)).Unsafe("brings discarded writes back") with
+        { Verb = "brings discarded writes back" };
 
     internal static readonly Measure TwoPrimaries =
-        Share("two_primaries", "two primaries at once", Breaks(Promise.TwoPrimaries)).Unsafe("lets a replaced primary serve");
+        Share("two_primaries", "two primaries at once", Breaks(Promise.TwoPrimaries)).Unsafe("lets a replaced primary serve") with
+        { Verb = "has two primaries at once" };
 
     /// <summary>1 or 0. A sweep does not count two primaries, so a report asks its sequences of faults.</summary>
     internal static readonly Measure TwoPrimariesPossible = Share("two_primaries_possible", "can have two primaries at once", flag: null)
@@ -189,9 +201,10 @@ internal sealed partial record Measure
         MayHideLeak = Share("may_hide_leak", "cut off before any write came back", OutOfEvents.Value! & !Leaked.Value!);
 
     internal static readonly Measure EverWithoutPrimary =
-        Share("ever_unavailable", "ever without a primary", UnavailableS.Exceeds(0)) with { IsOfFailovers = true };
+        Share("ever_unavailable", "ever without a primary", UnavailableS.Exceeds(0)) with { Verb = "has no primary", IsOfFailovers = true };
 
-    internal static readonly Measure EverBlocked = Share("ever_blocked", "writes ever stalled", BlockedS.Exceeds(0));
+    internal static readonly Measure EverBlocked =
+        Share("ever_blocked", "writes ever stalled", BlockedS.Exceeds(0)) with { Verb = "blocks writes" };
 
     internal static readonly Measure NeverResumes =
         InFailovers(Share("never_resumes", "writes never resume", Simulated(trial => trial.HeldBackAtEnd == 1)));

@@ -10,8 +10,10 @@ internal sealed record BadEvent(string Name, string Verb, Measure? Share)
 {
     private const double _negligibleTime = 0.01;
 
-    /// <summary>Measures read a trial through an object. A search reads millions, so each thread reuses one.</summary>
-    private static readonly ThreadLocal<FinishedTrial> _reader = new(() => new());
+    private BadEvent(Measure share)
+        : this(share.Key, share.Verb, share)
+    {
+    }
 
     /// <summary>Needs a version to compare with. Its amount is the time that replicas lag.</summary>
     public static BadEvent Slower { get; } = new("slower", "is slower", Share: null);
@@ -19,12 +21,12 @@ internal sealed record BadEvent(string Name, string Verb, Measure? Share)
     /// <summary>The events that <c>why</c> lists if it is given none. Some have a word of their own, besides their measure's key.</summary>
     public static IReadOnlyList<BadEvent> Listed { get; } =
     [
-        new("rebuilt", "rebuilds", Measure.Rebuilt),
-        new("not_recovered", "never recovers", Measure.NotRecovered),
+        new(Measure.Rebuilt),
+        new(Measure.NotRecovered),
         Slower,
-        new("blocks_writes", "blocks writes", Measure.EverBlocked) { Size = TrialValues.BlockedS, Negligible = _negligibleTime },
-        new("unavailable", "has no primary", Measure.EverWithoutPrimary) { Size = TrialValues.UnavailableS, Negligible = _negligibleTime },
-        new(Measure.Lost.Key, "loses writes", Measure.Lost) { Size = TrialValues.LostEntries },
+        new(Measure.EverBlocked) { Name = "blocks_writes", Size = TrialValues.BlockedS, Negligible = _negligibleTime },
+        new(Measure.EverWithoutPrimary) { Name = "unavailable", Size = TrialValues.UnavailableS, Negligible = _negligibleTime },
+        new(Measure.Lost) { Size = TrialValues.LostEntries },
     ];
 
     /// <summary>The names to offer: the listed events, the shares that a goal takes, and the other broken promises.</summary>
@@ -43,24 +45,16 @@ internal sealed record BadEvent(string Name, string Verb, Measure? Share)
     /// <summary>How much of it a trial has, in seconds or entries, if that can be told.</summary>
     private TrialValue? Size { get; init; }
 
-    public static BadEvent Of(Measure share) =>
-        Listed.FirstOrDefault(listed => listed.Share == share) ?? new(share.Key, VerbOf(share), share);
+    public static BadEvent Of(Measure share) => Listed.FirstOrDefault(listed => listed.Share == share) ?? new(share);
 
     public static BadEvent? Find(string name) => Listed.FirstOrDefault(listed => listed.Name == name)
         ?? (Measure.Shares.Find(share => share.IsNamed(name)) is { } share ? Of(share) : null);
 
     /// <summary>Its size in a trial. That is 1 if it has no size, and 0 if it does not happen.</summary>
-    public double AmountIn(in WatchedTrial trial)
-    {
-        if (Share is null)
-        {
-            return trial.LagS;
-        }
-
-        var finished = _reader.Value!.Hold(trial.Record);
-        var happens = Share.Value!.In(finished) > 0;
-        return happens ? Size?.In(finished) ?? 1 : 0;
-    }
+    public double AmountIn(in WatchedTrial trial) => Share is null ? trial.LagS
+        : !Share.HappensIn(trial.Record) ? 0
+        : Size is null ? 1
+        : Measure.Read(Size, trial.Record);
 
     /// <summary>What a version does in a trial that has the event, with its size.</summary>
     public string TextIn(in WatchedTrial trial)
@@ -71,16 +65,4 @@ internal sealed record BadEvent(string Name, string Verb, Measure? Share)
             : Size is null ? Verb
             : $"{Verb} for {NumberText.Duration(amount)}";
     }
-
-    /// <summary>If people want more of a share, the event is that a scenario is not in it.</summary>
-    private static string VerbOf(Measure share) => share switch
-    {
-        _ when share == Measure.NoRebuild => "rebuilds or never recovers",
-        _ when share == Measure.WriteStall => "stalls writes for over a minute",
-        _ when share == Measure.Failover => "fails over",
-        _ when share == Measure.Leaked => "brings discarded writes back",
-        _ when share == Measure.TwoPrimaries => "has two primaries at once",
-        _ when share == Measure.CaughtUp => "does not catch up",
-        _ => $"has the result \"{share.Heading}\"",
-    };
 }
