@@ -36,7 +36,10 @@ internal sealed record PlotMeasure(Measure Measure)
     internal RowField? Field { get; private init; }
 
     /// <summary>Whether it is the share of something that should be rare.</summary>
-    internal bool IsFailure => Measure is { IsShare: true, IsMoreBetter: false } && !IsOfRegions;
+    internal bool IsFailure => Measure is { IsShare: true, IsMoreBetter: false } && !IsOfRegions && !IsOfRebuilds;
+
+    /// <summary>Whether it is a share of rebuilds, which have their own colour.</summary>
+    internal bool IsOfRebuilds => this == Rebuilt || Measure == Measure.Rebuilt;
 
     /// <summary>Whether it tells catch-ups from rebuilds. Its plot must then also show the replicas that do not recover.</summary>
     internal bool IsOfRegions => this == Outcome || this == CaughtUp || this == Rebuilt;

@@ -53,13 +53,17 @@ internal sealed class RetentionLine(PlotPlan plan, int version, int panel)
         var (usesAcross, usesUp) = (axes.Contains(plan.Across), axes.Exists(bins => bins == plan.Up));
         double RatioAt(double x, double y)
         {
-            var across = usesAcross ? Factor(plan.Across.Field.Parameter, x) : 1;
-            var up = usesUp ? Factor(plan.Up!.Field.Parameter, y) : 1;
-            return (held * across * up) ?? double.NaN;
+            var across = usesAcross ? Factor(plan.Across.Field.Parameter, x) ?? 1 / x : 1;
+            var up = usesUp ? Factor(plan.Up!.Field.Parameter, y) ?? 1 / y : 1;
+            return held.Value * across * up;
         }
 
+        // What a retention keeps can be unknown at the ends of its axis. The ratio then takes the retention itself, and draws nothing.
+        bool IsKnown(Station station) =>
+            axes.TrueForAll(bins => Factor(bins.Field.Parameter, bins == plan.Across ? station.X : station.Y) is not null);
+
         var line = FormulaLine.Of(plan.Across.Axis, plan.Up?.Axis ?? MapQuantity.Nothing().Axis, RatioAt);
-        return [.. line.Stations.OfType<Station>().Select(station => station.Point)];
+        return [.. line.Stations.OfType<Station>().Where(IsKnown).Select(station => station.Point)];
     }
 
     private static ParameterDefinition[] TermsOf(PlotBins bins) => bins.Field.Derived is { } derived && derived.Divisor != CatchupRate

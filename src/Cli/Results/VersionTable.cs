@@ -7,8 +7,8 @@ namespace WalSweep.Cli;
 /// <summary>Prints a table of versions turned, with a column for each. Wide terminals get borders and colours.</summary>
 internal static class VersionTable
 {
-    // Charts use black for the last outcome. The terminal's default colour is readable on any background.
-    private static readonly Color[] _outcomeColours = [Color.Blue, Color.Olive, Color.Red, Color.Default];
+    // As in the charts, red never recovers.
+    private static readonly Color[] _outcomeColours = [Color.Blue, Color.Olive, Color.DarkGoldenrod, Color.Red];
 
     /// <summary>The first column of <paramref name="versions"/> names them.</summary>
     public static void Write(ReportTable versions, Streams streams)

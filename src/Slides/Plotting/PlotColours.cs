@@ -25,7 +25,7 @@ internal static class PlotColours
         _ when plan.Baseline is not null => new CustomInterpolated(Color.FromHex(OutcomeColours.Differences)),
         { Measure.IsShare: false } => new CustomInterpolated(Color.FromHex(OutcomeColours.Amounts)),
         _ when plan.Measure.IsFailure => new FailureColours(Color.FromHex(OutcomeColours.Failures)),
-        _ when plan.Measure == PlotMeasure.Rebuilt => new CustomInterpolated([CaughtUp, Rebuilt]),
+        _ when plan.Measure.IsOfRebuilds => new CustomInterpolated([CaughtUp, Rebuilt]),
         _ => new CustomInterpolated([Rebuilt, CaughtUp]),
     };
 

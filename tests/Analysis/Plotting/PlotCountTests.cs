@@ -113,6 +113,19 @@ public sealed class PlotCountTests(PlottedSweep sweep) : IClassFixture<PlottedSw
         Assert.Equal([64, 64, 1024, 1024, 16384, 16384], heights);
     }
 
+    /// <summary>10 s of 1,024 writes a second miss 40 MiB. What the smallest retentions keep depends on the drawn window.</summary>
+    [Fact]
+    public void The_mark_on_an_axis_of_retentions_needs_the_kept_WAL_only_where_it_stands()
+    {
+        const string Options = "--count 1000 --protocols v2 --set weather.outage=10s --set parameters.write_rate=1024/s "
+            + """--set parameters.retention_bytes={"log_uniform":["1MiB","1GiB"]} """
+            + """--set parameters.checkpoint_window={"uniform":["2MiB","4MiB"]}""";
+        var plan = PlottedSweep.CountRegions(new() { Across = "retention_bytes" }, Options).Plan;
+        var points = RetentionLine.Of(plan, 0, 0);
+        Assert.NotEmpty(points);
+        Assert.All(points, at => Assert.Equal(40, plan.Across.Axis.ValueAt(at.X) / (1 << 20), 6));
+    }
+
     [Fact]
     public void A_map_that_mixes_retentions_has_no_mark() =>
         Assert.Empty(RetentionLine.Of(sweep.Count(new() { Across = "outage", Up = "write_rate" }).Plan, 2, 0));
