@@ -64,10 +64,10 @@ internal sealed record Contrast(Measure Measure, double Value, double RivalValue
     };
 
     /// <summary>What a sentence or a mark may claim. No harm to the data is too rare for that, if the rival has none.</summary>
-    internal bool IsWorse => MayBeWorse && IsVisible && (IsSignificant || (Measure.Margin == Margin.OfSafety && RivalValue == 0));
+    internal bool IsWorse => !IsGain && IsBeyondMargin && IsVisible && (IsSignificant || (IsOfSafety && RivalValue == 0));
 
-    /// <summary>What counts against advice. An unclear rise is never harmless.</summary>
-    internal bool MayBeWorse => !IsGain && IsBeyondMargin;
+    /// <summary>What counts against advice. An unclear rise is never harmless, and neither is a small but sure one in safety.</summary>
+    internal bool MayBeWorse => Value > RivalValue && (IsBeyondMargin || (IsOfSafety && IsSignificant));
 
     internal bool IsLarge => Measure.IsShare ? Measure.Margin.IsLargeInShares(Less, More) : Measure.Margin.IsLarge(Less, More);
 
@@ -83,6 +83,8 @@ internal sealed record Contrast(Measure Measure, double Value, double RivalValue
         Topic.Wal => IsLarge ? Weight.Small : Weight.TieBreak,
         _ => IsLarge ? Weight.Large : Weight.Small,
     };
+
+    private bool IsOfSafety => Measure.Margin == Margin.OfSafety;
 
     private double Less => Math.Min(Value, RivalValue);
 
@@ -108,6 +110,8 @@ internal sealed record Contrast(Measure Measure, double Value, double RivalValue
     /// </summary>
     internal static Contrast OfCounts(Measure measure, long count, long rivalCount, long scenarios, long both = 0)
     {
+        // Two large shares must overlap.
+        both = Math.Clamp(count + rivalCount - scenarios, both, Math.Min(count, rivalCount));
         var isSignificant = McNemar.PValue(count - both, rivalCount - both) < McNemar.Significance;
         return new(measure, (double)count / scenarios, (double)rivalCount / scenarios, isSignificant);
     }

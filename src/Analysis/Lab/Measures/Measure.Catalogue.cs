@@ -53,8 +53,8 @@ internal sealed partial record Measure
     internal static readonly Measure PeakWal =
         InAnswer(Size("peak_wal", "peak WAL", WalPeakBytes, Statistic.Peak) with { Name = "wal_peak_bytes_max" });
 
-    internal static readonly Measure Rebuilt =
-        Listed(Share("rebuilt", "rebuilt", HasRebuild) with { Title = "How often any replica is rebuilt", Verb = "rebuilds" });
+    internal static readonly Measure Rebuilt = Listed(Share("rebuilt", "rebuilt", HasRebuild) with
+    { Title = "How often any replica is rebuilt", Verb = "rebuilds", Margin = OfDelay });
 
     internal static readonly Measure Failover =
         Listed(Share("failover", "failover", Failovers.Exceeds(0)) with { Title = "How often there is a failover", Verb = "fails over" });
@@ -113,7 +113,7 @@ internal sealed partial record Measure
     { Title = "How often the replica catches up", Verb = "does not catch up", IsMoreBetter = true };
 
     internal static readonly Measure FirstRebuilt = Share("first_rebuilt", "rebuilt first", CopiesFirst & Recovers) with
-    { Title = "How often the first recovery is a rebuild" };
+    { Title = "How often the first recovery is a rebuild", Margin = OfDelay };
 
     internal static readonly Measure ByAccident = Share(OutcomeKind.RebuiltByAccident, FirstRebuilt.Value! & !IsExplicit);
 

@@ -29,12 +29,24 @@ public sealed class JudgeTests
     [InlineData(_many, true)]
     public void A_rise_that_may_be_chance_is_not_claimed_but_counts_against_advice(int scenarios, bool isClaimed)
     {
-        var (before, after) = (Losing(0.77, scenarios), Losing(0.88, scenarios));
+        var (before, after) = (Losing(0.3, scenarios), Losing(0.35, scenarios));
         Assert.Equal(isClaimed ? Standing.Worse : Standing.Unclear, after.Against(before, Measure.Lost).Standing);
         Assert.Equal(isClaimed, after.IsWorseThan(before, Measure.Lost));
         Assert.Equal(isClaimed, RowRules.IsClear(before, after, Measure.Lost));
         Assert.True(RowRules.DoesHarm(after, before, Measure.Lost));
     }
+
+    [Fact]
+    public void A_sure_rise_in_lost_writes_counts_against_advice_even_within_the_margin()
+    {
+        var contrast = Losing(0.105, _many).Against(Losing(0.1, _many), Measure.Lost);
+        Assert.Equal((Standing.Same, true), (contrast.Standing, contrast.MayBeWorse));
+    }
+
+    /// <summary>If one side has the harm in every scenario, all 150 differences go the same way.</summary>
+    [Fact]
+    public void Shares_near_all_differ_as_surely_as_those_near_none() =>
+        Assert.True(Contrast.OfValues(Measure.NoRebuild, 1, 0.97, scenarios: 5000).IsWorse);
 
     [Fact]
     public void One_loss_is_worse_than_none_but_one_stall_is_not()

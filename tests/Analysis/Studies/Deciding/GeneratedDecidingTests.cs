@@ -54,7 +54,7 @@ public sealed class GeneratedDecidingTests
     [Theory]
     [Heavy]
     [MemberData(nameof(Seeds))]
-    [InlineData(19102739)] // A second replica raises lost writes from 77 % to 88 %, which could be chance in its sample.
+    [InlineData(19102739)] // A second replica raises lost writes from 77 % to 88 % of its sample.
     [NightlyData(26913282)] // Its sample hides that 4 points more of the scenarios rebuild, of about 30 %.
     public void On_another_seed_the_advice_helps_and_does_no_harm(int seed)
     {
