@@ -15,7 +15,7 @@ internal static class OutcomeColours
     internal const string CaughtUpSlowed = "#9cc4e8", RebuiltSlowed = "#d4a53f", RebuiltByAccidentSlowed = "#b4a27a";
 
     /// <summary>The two wrong choices. Neither is red, because both replicas recover.</summary>
-    internal const string RebuiltTooSoon = "#bf6f00", ReplayedTooLong = "#5c1667";
+    internal const string RebuiltTooSoon = "#b26200", ReplayedTooLong = "#5c1667";
 
     /// <summary>
     /// Red is a replica that never recovers, or another failure such as lost writes. It is crimson, because a warmer red looks brown to
