@@ -61,7 +61,7 @@ internal sealed class DecisionSection
 
         var longest = _specs[ReservationTtl] switch
         {
-            AutoSpec { Unit: null } => $"a rebuild (at least {NumberText.Duration(AutoRule.LeastReservationS)})",
+            AutoSpec { Unit: null } => $"a rebuild ({NumberText.Duration(AutoRule.LeastReservationS)} minimum)",
             AutoSpec { Times: 1 } => "a rebuild",
             AutoSpec multiple => $"{NumberText.Plain(multiple.Times)} times a rebuild's time",
             _ => ValueOf(ReservationTtl),

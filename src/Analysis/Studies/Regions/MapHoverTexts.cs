@@ -14,7 +14,7 @@ internal static class MapHoverTexts
         CellField[] fields =
         [
             new("scenarios") { JoinsLine = true }, new(Measure.CaughtUp.Heading), new("rebuilt") { JoinsLine = true },
-            new(Measure.NotRecovered.Heading), new("example"),
+            new(Measure.NotRecovered.Heading), new("example") { JoinsLine = true },
             new("replay", $"{replay} --scenario ", $" --protocol {panel.Version.Name}", IsCommand: true),
         ];
         var cells = panel.Cells.WithLargeCells();

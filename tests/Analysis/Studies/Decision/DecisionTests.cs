@@ -6,7 +6,7 @@ namespace WalSweep.Tests.Analysis.Studies;
 [Heavy]
 public sealed class DecisionTests
 {
-    private const string _secondRule = "stop replays that outlast a rebuild (at least 5\u00a0min) or fill the device";
+    private const string _secondRule = "stop replays that outlast a rebuild (5\u00a0min minimum) or fill the device";
     private const int _scenarios = 4096;
 
     [Fact]
